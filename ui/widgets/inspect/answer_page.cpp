@@ -3,6 +3,7 @@
 
 #include "ui/features/course/curriculum.h"
 #include "ui/widgets/inspect/drawer_html.h"
+#include "ui/widgets/results/result_chooser.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -167,12 +168,18 @@ QString AnswerPage::promiseHtml() const {
 QString AnswerPage::changesHtml() const {
     if (m_explanation.changes.empty()) return {};
     const Trace& trace = m_shell.bench.feed.trace();
+    const ShownResult* result = m_shell.part<ResultChooser>().result();
     QString page = paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question");
     for (std::size_t i = 0; i < m_explanation.changes.size() && m_explanation.changes[i].rank != Rank::Bystander; ++i) {
         QString line = sentenceMarkup(AnswerWords::of(m_explanation.changes[i].clause, trace));
+        if (result && result->choice.line == keyOfLine(m_explanation.changes[i].clause))
+            line = QStringLiteral("<b>%1</b>").arg(line);
+        if (result)
+            line = QStringLiteral("<a class='plain' href='answer:%1' title='%2'>%3</a>")
+                       .arg(QString::number(i), tr("Show this as the answer").toHtmlEscaped(), line);
         if (m_explanation.changes[i].subject != Subject())
-            line = QStringLiteral("<a class='plain' href='change:%1'>%2<span class='mark'>&nbsp;%3</span></a>")
-                       .arg(QString::number(i), line, tr("Why?").toHtmlEscaped());
+            line += QStringLiteral("<a class='plain' href='change:%1'><span class='mark'>&nbsp;%2</span></a>")
+                        .arg(QString::number(i), tr("Why?").toHtmlEscaped());
         page += paragraphHtml(line);
     }
     if (const QString bystanders = AnswerWords::bystandersLine(m_explanation.changes, trace); !bystanders.isEmpty())
@@ -253,6 +260,8 @@ void AnswerPage::follow(const QUrl& link) {
         m_shell.bench.lens.select(
             selectionOfSubject(m_explanation.changes[index].subject, leader ? leader : ServerId{1}));
     }
+    if (link.scheme() == QLatin1String("answer") && index < m_explanation.changes.size())
+        m_shell.part<ResultChooser>().chooseLine(m_explanation.changes[index]);
     if (link.scheme() == QLatin1String("view")) m_shell.show(link.path().toStdString());
     if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())
         for (const Command& command : std::vector(outlook()->repairs[index].commands))

@@ -56,6 +56,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     : m_shell(shell),
       m_run(run),
       m_caption(new CaptionLabel),
+      m_captionRow(new QHBoxLayout),
       m_clock(new QLabel),
       m_row(new QWidget),
       m_buttons(new QWidget),
@@ -89,13 +90,19 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
 
     auto* column = new QVBoxLayout(this);
     column->setSpacing(2);
-    column->addWidget(m_caption);
+    column->addLayout(m_captionRow);
+    m_captionRow->setSpacing(12);
+    m_captionRow->addWidget(m_caption, 1);
     column->addWidget(m_row);
     foldWhenCrowded(shell.frame.presentingControls(), *m_row, *column);
     connect(&shell, &Shell::refreshed, this, &CaptionBar::refresh);
 }
 
 void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_options = options); }
+
+void CaptionBar::setTopics(QWidget* topics) { m_captionRow->addWidget(topics); }
+
+int CaptionBar::captionHeight() const { return m_caption->maximumHeight(); }
 
 // A newcomer needs the words while the picture moves. Only a question and its answer wait for the picture.
 QString CaptionBar::comingCaption() const {

@@ -35,6 +35,9 @@ public:
     ForClass forClass() const;
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
+    /// While `topics` is visible, it takes its width from the caption.
+    void setTopics(QWidget* topics);
+    int captionHeight() const;
     /// Replaces the caption with a prompt on how to finish a gesture. An empty prompt restores the caption.
     void setPrompt(const QString& prompt);
     void setLead(Lead lead);
@@ -58,6 +61,7 @@ private:
     const RunActions& m_run;
     QString m_text;
     CaptionLabel* m_caption;
+    QHBoxLayout* m_captionRow;
     QLabel* m_clock;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;

@@ -5,6 +5,8 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/command_words.h"
 
+#include <algorithm>
+
 namespace zab {
 namespace {
 
@@ -17,6 +19,20 @@ QString nameOfTaken(const TakenAction& action, const Shell& shell) {
     constexpr qsizetype kLongestShown = 60;
     const QString words = actionWords(action.last.command, action.last.line, shell.progress().myIds);
     return words.size() > kLongestShown ? words.left(kLongestShown) + QChar(0x2026) : words;
+}
+
+void undoAction(Shell& shell) {
+    if (const UserMessage* edit = shell.messages.find(kEditMessage))
+        return UserMessage::Offer(edit->offers.front()).run();
+    const std::optional<TakenAction> action = undoableIn(shell.progress());
+    const bool hasEdit =
+        action && std::ranges::any_of(shell.progress().branch.choices, [&](const ResultChoice& choice) {
+            return choice.isEdited() && choice.at.step > action->last.step;
+        });
+    shell.bench.client.undo();
+    if (!hasEdit) return;
+    const QString text = QCoreApplication::translate("Shell", "The result that you edited is kept in a pinned branch.");
+    shell.messages.post({"sandbox", text, UserMessage::Level::Hint, UserMessage::Until::NextRequest});
 }
 
 // Home is one key, and easily pressed by mistake.
@@ -43,6 +59,7 @@ void addUndoActions(Shell& shell) {
     const auto canRedo = [&shell] { return shell.progress().redoable.has_value(); };
     const Text undo = QT_TRANSLATE_NOOP("Shell", "Undo"), redo = QT_TRANSLATE_NOOP("Shell", "Redo");
     const auto undoLabel = [&shell, undo] {
+        if (shell.messages.find(kEditMessage)) return QCoreApplication::translate("Shell", "Undo the edit");
         const std::optional<TakenAction> action = undoableIn(shell.progress());
         return action ? QCoreApplication::translate("Shell", "Undo: %1").arg(nameOfTaken(*action, shell)) : undo();
     };
@@ -59,7 +76,7 @@ void addUndoActions(Shell& shell) {
          .isEnabled = [=, &shell] { return isInRun() && (undoableIn(shell.progress()) || isWatched()); }},
         [=, &shell] {
             if (isWatched()) shell.actions.action("run.back").trigger();
-            else shell.bench.client.undo();
+            else undoAction(shell);
         });
     shell.actions.add({.id = "redo",
                        .label = redoLabel,

@@ -23,6 +23,7 @@ void installKeepAwake(Shell& shell);
 void installPlayback(Shell& shell);
 void installQuestions(Shell& shell);
 void installRecipes(Shell& shell);
+void installResults(Shell& shell);
 void installSandbox(Shell& shell);
 void installStage(Shell& shell);
 void installTimeline(Shell& shell);

@@ -31,6 +31,7 @@ constexpr void (*kFeatures[])(Shell&) = {
     installKeepAwake,
     installStage,
     installPlayback,
+    forSimulator<installResults>,
     installElectionControls,
     installInspect,
     installTimeline,

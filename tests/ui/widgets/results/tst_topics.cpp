@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lecturer chooses a result's answer, and that choice reaches the class, the document and the exports.
+#include "tests/app/cli/export_fixture.h"
+#include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/widgets/results/result_editor.h"
+#include "ui/widgets/results/topic_buttons.h"
+
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestTopics : public LectureFixture {
+    Q_OBJECT
+
+    static constexpr const char* kLockIsKept = "C1 still holds /lock, because its session survived.";
+
+    void crashTheLeaderUnderALock() {
+        click("lock");
+        clickPower(5);
+        click("run.play");
+    }
+    void readFromACutOffServer(const std::function<void()>& atTheWrite) {
+        click("write");
+        chooseFromMenu(serverCard(2), "Cut S2 off");
+        click("write");
+        atTheWrite();
+        rest();
+        clickOn(serverCard(2));
+        click("card.getData");
+    }
+    QStringList offered() const {
+        QStringList labels;
+        for (const auto* one : part<TopicButtons>().findChildren<FrameButton*>())
+            if (one->isVisible()) labels << one->text();
+        return labels;
+    }
+    void edit(const QString& title, const QString& answer) {
+        click("topic.edit");
+        auto& editor = part<ResultEditor>();
+        editor.findChild<QLineEdit*>()->setText(title);
+        editor.findChild<QPlainTextEdit*>()->setPlainText(answer);
+        QTest::keyClick(editor.findChild<QPlainTextEdit*>(), Qt::Key_Return);
+        rest();
+    }
+    QByteArray saved() {
+        QByteArray text;
+        shell().documents.fetchText([&text](const QByteArray& bytes) { text = bytes; });
+        rest();
+        return text;
+    }
+    void reopen(const QByteArray& text) {
+        m_window->shell().bench.client.openDocument(std::get<Document>(parseDocument(text.toStdString(), "saved.lab")));
+        rest();
+    }
+    QString exported(const QString& format = "markdown") {
+        const QString out = m_files.filePath("out");
+        const Called called = callZab({"export", fileWith(m_files, saved()), "--" + format, out});
+        return called.code == 0 ? QString::fromUtf8(contentOf(out)) : called.err;
+    }
+    std::string shownView() const { return shell().mode.layout().view; }
+
+    QTemporaryDir m_files;
+
+private slots:
+    void init() { openSandbox(); }
+    void cleanup() { dropWindow(); }
+
+    void oneCrashAnswersSeveralQuestions() {
+        QCOMPARE(offered(), QStringList());
+        crashTheLeaderUnderALock();
+        const QString first = caption();
+        const QSize picture = stage().size();
+        QCOMPARE(offered(), QStringList({"Servers", "Requests", "Sessions", "Locks", "Edit"}));
+        click("topic.servers");
+        QVERIFY(caption().startsWith("S4 took over from S5") && !caption().contains("/lock"));
+        QCOMPARE(shownView(), "election");
+        click("topic.sessions");
+        QVERIFY2(caption().startsWith("The sessions of C1, C2, and C3 survived"), qPrintable(caption()));
+        QCOMPARE(part<CaptionBar>().forClass().caption, caption());
+        QCOMPARE(stage().options().topicItems.size(), 3U);
+        click("topic.locks");
+        QVERIFY(caption().startsWith(kLockIsKept) && button("topic.locks")->isChecked());
+        QCOMPARE(shownView(), "locks");
+        click("topic.locks");
+        QCOMPARE(caption(), first);
+        click("run.back");
+        QCOMPARE(offered(), QStringList());
+        QCOMPARE(stage().size(), picture);
+    }
+
+    void aSingleTopicHasNoButton() {
+        click("write");
+        click("write");
+        QCOMPARE(offered(), QStringList("Edit"));
+    }
+
+    void aRepairIsNotAnsweredWithTheOutageBeforeIt() {
+        crashTheLeaderUnderALock();
+        clickPower(5);
+        click("run.play");
+        QVERIFY(offered().contains("Servers") && !offered().contains("Requests"));
+        click("topic.servers");
+        QCOMPARE(exported().count("the clients reconnected"), 1);
+    }
+
+    void theKeyGoesThroughTheTopicsAndBack() {
+        crashTheLeaderUnderALock();
+        const QString first = caption();
+        for (int quickPresses = 0; quickPresses < 4; ++quickPresses) action("result.topic").trigger();
+        rest();
+        QVERIFY(caption().startsWith(kLockIsKept));
+        press(Qt::Key_O);
+        QCOMPARE(caption(), first);
+    }
+
+    void aLineOfWhatChangedBecomesTheAnswer() {
+        crashTheLeaderUnderALock();
+        press(Qt::Key_W, Qt::AltModifier);
+        details().follow(QUrl("answer:1"));
+        rest();
+        QCOMPARE(caption(), kLockIsKept);
+        reopen(saved());
+        QCOMPARE(caption(), kLockIsKept);
+    }
+
+    void onlyADocumentWithChoicesHasTheNewFormat() {
+        crashTheLeaderUnderALock();
+        QVERIFY(saved().startsWith("version 4\n"));
+        click("topic.sessions");
+        const QString chosen = caption();
+        QVERIFY(saved().startsWith("version 5\n"));
+        reopen(saved());
+        QCOMPARE(caption(), chosen);
+        click("topic.sessions");
+        QVERIFY(saved().startsWith("version 4\n"));
+    }
+
+    void aResultKeepsTheViewThatTheClassSaw() {
+        crashTheLeaderUnderALock();
+        showView("logs");
+        click("run.back");
+        showView("tree");
+        click("run.next");
+        trigger("view.auto");
+        QCOMPARE(shownView(), "logs");
+    }
+
+    void exportsPrintTheChosenAnswerFirstAndTheOthersBelow() {
+        crashTheLeaderUnderALock();
+        QVERIFY(exported().contains("\nSessions: The sessions of C1, C2, and C3 survived"));
+        click("topic.sessions");
+        const QString text = exported();
+        QVERIFY(text.contains("**" + caption() + "**\n\nServers: S4 took over from S5"));
+        QVERIFY(text.contains(QString("\nLocks: ") + kLockIsKept) && text.count(caption()) == 1);
+    }
+
+    void ownWordsStayTextAndOutlastAnotherTopic() {
+        crashTheLeaderUnderALock();
+        const QString first = caption(), answer = R"(<b>锁</b> "stays" \ %1 # here)";
+        edit("<i>Kept?</i>", answer);
+        reopen(saved());
+        QCOMPARE(caption(), answer);
+        QVERIFY(button("topic.own")->isChecked() && offered().contains("Edited"));
+        const auto prepared = std::pair(progress().branch.choices, shownView());
+        click("topic.servers");
+        QVERIFY(caption().startsWith("S4 took over") && exported().contains("Actions: S5 crashed"));
+        const QString page = exported("html");
+        QVERIFY(page.contains("&lt;i&gt;Kept?") && page.contains("&lt;b&gt;锁") && !page.contains("<b>锁"));
+        click("topic.own");
+        QCOMPARE(caption(), answer);
+        QVERIFY(std::pair(progress().branch.choices, shownView()) == prepared);
+
+        click("topic.edit");
+        for (auto* one : part<ResultEditor>().findChildren<QPushButton*>())
+            if (one->text() == "Reset") one->click();
+        part<ResultEditor>().accept();
+        rest();
+        QCOMPARE(caption(), first);
+        QVERIFY(progress().branch.choices.empty());
+    }
+
+    void undoPinsAnEditAndRedoTakesItBack() {
+        crashTheLeaderUnderALock();
+        edit("Kept?", "It is.");
+        edit("Kept?", "A mistake");
+        trigger("undo");
+        QCOMPARE(caption(), "It is.");
+        const QString before = exported();
+        trigger("undo");
+        QVERIFY(message("sandbox").contains("pinned branch") && progress().branch.choices.empty());
+        trigger("redo");
+        QCOMPARE(caption(), "It is.");
+        QCOMPARE(exported(), before);
+        trigger("undo");
+        clickPower(1);
+        click("run.play");
+        QVERIFY(caption() != "It is.");
+        QCOMPARE(exported().count("**It is.**"), 1);
+    }
+
+    void branchesShareTheChoicesOfTheirCommonPast() {
+        crashTheLeaderUnderALock();
+        click("topic.locks");
+        const RunPlace result{view().step, view().now};
+        for (const int server : {1, 2}) {
+            clickPower(server);
+            shell().bench.client.ask(SeekToPlace{result});
+            rest();
+        }
+        QVERIFY(progress().branch.parent > 0 && caption().startsWith(kLockIsKept));
+        edit("Kept?", "It is.");
+        QVERIFY(progress().branches.at(1).choices == progress().branch.choices);
+        QVERIFY(exported().contains(": Kept?\n"));
+    }
+
+    void anEditOutlivesARunThatGoesAnotherWay() {
+        crashTheLeaderUnderALock();
+        edit("Kept?", "It is.");
+        click("write");
+        reopen(saved().replace("\nseed 1\n", "\nseed 2\n"));
+        QVERIFY(saved().contains("Kept?") && exported().contains("It is."));
+    }
+
+    void aLateReadLeavesOneLectureWithItsNotes() {
+        RunPlace clicked;
+        readFromACutOffServer([&] {
+            clicked = {view().step, view().now};
+            edit({}, "It commits.");
+            shell().bench.client.post(SetBookmark{{clicked, "Four are enough"}});
+        });
+        reopen(saved());
+        const QString text = exported();
+        QVERIFY2(text.count(": Four are enough\n") == 1 && text.count("**It commits.**") == 1, qPrintable(text));
+        QVERIFY2(text.contains("read an old value") && !text.contains("\n## "), qPrintable(text));
+        trigger("undo");
+        QVERIFY(clicked == (RunPlace{view().step, view().now}));
+        QCOMPARE(progress().branches.size(), 2U);
+    }
+
+    void soDoesALateReadThatRelease11Saved() {
+        reopen(contentOf(ZAB_SOURCE_DIR "/tests/compat/late-read-1.1.0.lab"));
+        const QString text = exported();
+        QVERIFY2(text.count("### Experiment") == 1 && text.count("Four are enough") == 1, qPrintable(text));
+        trigger("undo");
+        QCOMPARE(view().step, 139);
+    }
+};
+
+QTEST_MAIN(TestTopics)
+#include "tst_topics.moc"

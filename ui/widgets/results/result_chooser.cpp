@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/results/result_chooser.h"
+
+#include "engine/runs/document/result_choices.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/playback/undo_actions.h"
+#include "ui/widgets/results/result_editor.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/text/experiment_words.h"
+#include "ui/words/text/topic_words.h"
+#include "ui/words/text/verdict_words.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// Returns the title and the answer that the shown result has without the lecturer's own words.
+ResultEditor::Words computedWordsOf(const Progress& progress, const Trace& trace) {
+    const ShownResult& result = *progress.shownResult;
+    ResultEditor::Words words{{}, topicAnswer(result.chosen, trace.myIds())};
+    if (words.answer.isEmpty()) words.answer = verdictText({.clauses = progress.result}, trace.myIds());
+    if (const Verdict* stop = stopNear(result.choice.at, trace); stop && words.answer.isEmpty())
+        words.answer = verdictText(*stop, trace.myIds());
+    for (ResultSpan& span : resultsOf(trace, progress.start.step, progress.branch))
+        for (KeptResult& kept : span.results)
+            if (std::exchange(kept.choice, {}).at == result.choice.at) words.title = resultLabel(kept, trace);
+    return words;
+}
+
+}  // namespace
+
+ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
+    const auto isInExperiment = [this, &shell] {
+        return result() ||
+               (!shell.mode.layout().home && shell.progress().start != RunPlace() && !shell.progress().attempt);
+    };
+    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"simulate", 31}});
+    shell.actions.add({.id = "result.topic",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Next topic"),
+                       .keys = "O",
+                       .menu = {"result"},
+                       .isEnabled = isInExperiment},
+                      [this] { showNextTopic(); });
+    shell.actions.add({.id = "result.edit",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Edit title and answer…"),
+                       .keys = "E",
+                       .menu = {"result"},
+                       .isEnabled = isInExperiment},
+                      [this] { edit(); });
+    connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [&shell] {
+        const auto& shown = shell.progress().shownResult;
+        shell.part<TwinStages>().stage().set(&StageOptions::topicItems,
+                                             shown ? shown->items() : std::vector<Evidence::Spot>());
+    });
+    connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
+        m_isOpening = true;
+        m_shell.messages.withdraw(kEditMessage);
+        m_sent.reset();
+    });
+    // The connection is queued, because an action may switch the view just before it leaves the result.
+    connect(&shell, &Shell::refreshed, this, &ResultChooser::rememberView, Qt::QueuedConnection);
+}
+
+const ShownResult* ResultChooser::result() const {
+    const WindowLayout& layout = m_shell.mode.layout();
+    return m_shell.progress().playing || layout.home || layout.isQuiet ? nullptr : m_shell.progress().shownResult.get();
+}
+
+ResultChoice ResultChooser::choice() const {
+    const ResultChoice& known = m_shell.progress().shownResult->choice;
+    return m_shell.bench.feed.waits() && m_sent && m_sent->at == known.at ? *m_sent : known;
+}
+
+ResultChoice ResultChooser::stored() const {
+    return result() ? choiceAt(result()->choice.at, m_shell.progress().branch.choices) : ResultChoice();
+}
+
+bool ResultChooser::requireResult() {
+    if (!result()) m_shell.messages.confirm(tr("There is no result here. Play until the run stops at one."));
+    return result() != nullptr;
+}
+
+void ResultChooser::send(const ResultChoice& choice, bool isGlance) {
+    m_sent = choice;
+    m_shell.bench.client.post(SetChoice{m_shell.progress().branch.id, choice, isGlance});
+}
+
+// An answer that the lecturer has written keeps its topic and its view, whatever else the class gets to see.
+void ResultChooser::show(std::string_view topic, std::string line) {
+    ResultChoice next = choice().hasOwnAnswer() ? choice() : stored();
+    const bool isGlance = next.hasOwnAnswer() && !topic.empty();
+    if (isGlance || !next.hasOwnAnswer())
+        next = {next.at, std::string(topic), std::move(line), m_shell.mode.state().chosenView, next.title};
+    send(next, isGlance);
+    m_shell.mode.set(&WindowState::heldView, {});
+}
+
+void ResultChooser::toggleTopic(ResultTopic topic) {
+    if (!result()) return;
+    const ResultChoice now = choice();
+    const bool isShown = now.topic == nameOf(topic) && now.line.empty() && !now.hasOwnAnswer();
+    show(isShown ? std::string_view() : nameOf(topic));
+}
+
+void ResultChooser::showOwnAnswer() {
+    if (result()) show({});
+}
+
+void ResultChooser::chooseLine(const ChangeLine& line) {
+    if (!result()) return;
+    if (choice().line == keyOfLine(line.clause) && !choice().hasOwnAnswer()) show({});
+    else show(nameOf(line.topic()), keyOfLine(line.clause));
+}
+
+void ResultChooser::showNextTopic() {
+    if (!requireResult() || result()->topics().size() < 2) return;
+    const std::vector<ResultTopic> topics = result()->topics();
+    const auto shown = std::ranges::find_if(topics, [this](ResultTopic one) { return nameOf(one) == choice().topic; });
+    const auto next = shown == topics.end() || choice().hasOwnAnswer() ? topics.begin() : shown + 1;
+    show(next == topics.end() ? std::string_view() : nameOf(*next));
+}
+
+void ResultChooser::edit() {
+    if (!requireResult()) return;
+    const SetChoice before{m_shell.progress().branch.id, stored()};
+    auto* editor = new ResultEditor(before.choice, computedWordsOf(m_shell.progress(), m_shell.bench.feed.trace()),
+                                    &m_shell.window);
+    connect(editor, &QDialog::accepted, this, [this, editor, before] {
+        m_sent = editor->choice();
+        m_shell.bench.client.post(SetChoice{before.id, *m_sent});
+        if (m_sent == before.choice) return;
+        const auto undo = [this, before] {
+            m_sent.reset();
+            m_shell.bench.client.post(before);
+            m_shell.messages.withdraw(kEditMessage);
+        };
+        m_shell.messages.post({kEditMessage,
+                               tr("Result edited."),
+                               UserMessage::Level::Hint,
+                               UserMessage::Until::NextRequest,
+                               {{tr("Undo"), undo}}});
+    });
+    setRoomFont(*editor, m_shell.bench.appearance.theme(), m_shell.window);
+    editor->resize(m_shell.window.width() / 2, editor->sizeHint().height());
+    editor->open();
+}
+
+// A result keeps the view in which it first appeared, or to which the lecturer has switched there. Opening a document
+// or passing an earlier result changes nothing.
+void ResultChooser::rememberView() {
+    if (m_shell.bench.feed.waits() || m_shell.part<TwinStages>().stage().partitionMode()) return;
+    const Progress& progress = m_shell.progress();
+    const WindowState& state = m_shell.mode.state();
+    const std::string view = state.chosenView.empty() ? state.heldView : state.chosenView;
+    const bool hasSwitched = std::exchange(m_lastView, view) != view;
+    if (std::exchange(m_isOpening, false)) {
+        const auto& verdicts = m_shell.bench.feed.trace().verdicts();
+        m_newestSeen = verdicts.end() > 0 ? verdicts[verdicts.end() - 1]->step : 0;
+        m_branch = progress.branch.id;
+        return;
+    }
+    if (progress.branch.id != std::exchange(m_branch, progress.branch.id) && !progress.branch.deeds.empty())
+        m_newestSeen = std::min(m_newestSeen, progress.branch.deeds.back().step);
+    if (!result() || progress.branch.deeds.empty()) return;
+    ResultChoice next = choice();
+    const bool isNew = next.at.step > m_newestSeen;
+    m_newestSeen = std::max(m_newestSeen, next.at.step);
+    if ((!isNew && !hasSwitched) || viewNamed(view).value_or(progress.view) == progress.view) return;
+    next.view = view;
+    send(next, stored().hasOwnAnswer() && !next.hasOwnAnswer());
+}
+
+}  // namespace zab

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lets the lecturer choose which answer of a result the class sees, and remembers the view that it was shown in.
+#pragma once
+
+#include "engine/runs/playback/shown_result.h"
+
+#include <QObject>
+
+namespace zab {
+
+class Shell;
+
+class ResultChooser : public QObject {
+    Q_OBJECT
+public:
+    explicit ResultChooser(Shell& shell);
+
+    /// Returns the result at which the run has stopped, or nullptr.
+    const ShownResult* result() const;
+    /// Choosing the topic that is shown returns to the first answer.
+    void toggleTopic(ResultTopic topic);
+    void showOwnAnswer();
+    void chooseLine(const ChangeLine& line);
+
+    /// This differs from the shown choice while the lecturer glances at a topic instead of their own answer.
+    ResultChoice stored() const;
+
+private:
+    bool requireResult();
+    ResultChoice choice() const;
+    void send(const ResultChoice& choice, bool isGlance = false);
+    void show(std::string_view topic, std::string line = {});
+    void showNextTopic();
+    void edit();
+    void rememberView();
+
+    Shell& m_shell;
+    std::optional<ResultChoice> m_sent;  ///< A quick second key builds on this before the engine has answered.
+    int m_branch = BranchInfo::kNone;
+    std::int64_t m_newestSeen = 0;  ///< The results of m_branch up to this step have appeared before.
+    std::string m_lastView;
+    bool m_isOpening = true;
+};
+
+}  // namespace zab
