@@ -27,7 +27,8 @@ const std::vector<ResultTopicRow>& resultTopicRows() {
             ClockIsNormal, AcceptsClients, PreparesSlowly, AppliesSlowly, WorksAtFullSpeed, LinksAreSlow,
             LinksLosePackets, LinksRepeatPackets, LinksAreNormal, DisksAreHonest, DisksHaveRoom, CountsOwnVoters,
             NobodyHasQuorum, FrozenReplaced, Alone, CutOffUnnoticed, RefusesClients, NotServingYet, CutFrom,
-            DisksAreFull, SlowDataDir, ClockRuns, HeardNothing, OnlyForVotes}},
+            DisksAreFull, SlowDataDir, ClockRuns, HeardNothing, OnlyForVotes,
+            StillLeads}},
         {ResultTopic::Requests, "requests", {
             Created, CreatedEmpty, Wrote, Deleted, Read, ReadEmpty, ReadChildren, Synced, SyncedAtLeader, Succeeded,
             Stale, ReadOldValue, NoParent, NoZnode, ZnodeExists, HasChildren, EphemeralParent, OtherVersion,
@@ -44,22 +45,26 @@ const std::vector<ResultTopicRow>& resultTopicRows() {
         {ResultTopic::Data, "data", {
             LostCommitted, ZnodeStays, ValueStays, ValueIsNow, ValueWentBack, ZnodeExistsNow, ZnodeDeleted,
             ZnodeLost, ZnodeIsBack, DeadClientZnode, IsContainer, ContainerUnused, HasTtl, BelongsTo,
-            BelongsToOldSession}},
+            BelongsToOldSession,
+            ZnodeIsMissing, ZnodeCannotChange}},
         {ResultTopic::Sessions, "sessions", {
             SessionLacksAcks, SessionNeedsLeader, NoServer, Connected, ConnectedElsewhere, KeptSession,
             LearnedOfExpiry, NoSession, Expired, ExpiredWithZnode, ExpiredWithChild, ExpiredWithMany, Closed,
             SessionGone, CannotExpire, SessionSurvived, SessionLost, HasNewSession, RefusedAhead, AllRefuse,
             IsConnecting, SessionOverUntold, DeadClientSession, FrozenButAlive, CutButAlive, ClientHasCrashed,
-            ClientIsFrozen, ServesReadOnly, NotHeard, TimeoutRaised, TimeoutCut}},
+            ClientIsFrozen, ServesReadOnly, NotHeard, TimeoutRaised, TimeoutCut,
+            SessionIsAlive, OldSessionIsAlive, CuratorGaveUp, NoSessionCanExpire}},
         {ResultTopic::Watches, "watches", {
             WatchesData, WatchesCreation, WatchesChildren, Notified, NotifiedTwice, ManyNotified, WatchSpent,
             WatchEnded, ChildWatchStays, DataWatchStays, WatchSurvived, WatchLost, NotificationLost,
-            CallbacksAreSlow, PersistentWatchMissed, WatchWasNotSet}},
+            CallbacksAreSlow, PersistentWatchMissed, WatchWasNotSet,
+            WatchSpentOnReturn, CallbackWaits, CallbackWaited, WatchIsOpen, WatchLate}},
         {ResultTopic::Locks, "locks", {
             Holds, Elected, WaitsBehind, WaitsForItself, Released, LostPlace, PassedOn, StillBelieves,
             TokenAccepted, TokenRejected, TokenUnchecked, NoToken, KeptTurn, BothHold, HoldsUntilExpiry,
             NobodyHolds, GaveUpTurn, BackWithoutTurn, LineIsStuck, LookedAgain, OrphanIsFirst, LockTwoHolders,
-            JobTwoHolders, LockUnsureHolder, JobUnsureHolder}},
+            JobTwoHolders, LockUnsureHolder, JobUnsureHolder,
+            KeptPlace}},
         {ResultTopic::Recipes, "recipes", {
             Waits, PassedBarrier, TakesPart, Finished, BarrierBroke, JoinedAgain, MissedElement, ZnodeIsGone}},
         {ResultTopic::Registries, "registries", {

@@ -43,6 +43,15 @@ QString sharedFateOf(const Clause& line) {
         case ZnodeStays:
         case ValueStays: return TopicText::tr("%1 are still there, unchanged.");
         case ZnodeLost: return TopicText::tr("%1 are gone, although nobody deleted them.");
+        case SessionIsAlive: return TopicText::tr("The sessions of %1 are still alive.");
+        case OldSessionIsAlive: return TopicText::tr("The servers have not ended the old sessions of %1 yet.");
+        case CuratorGaveUp:
+            return TopicText::tr(
+                "The library of %1, Curator, gave up their sessions by itself, after a whole timeout without a connection.");
+        case ZnodeCannotChange:
+            return TopicText::tr("%1 cannot be changed or deleted until a leader has a quorum again.");
+        case WatchIsOpen: return TopicText::tr("%1 have not been notified about %2 so far.");
+        case KeptPlace: return TopicText::tr("%1 still have their znodes under %2.");
         default: return {};
     }
 }
