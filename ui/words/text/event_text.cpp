@@ -75,12 +75,12 @@ void addWord(QString& out, const QString& word) {
 }
 
 /// An event's text in two parts. A callback's ends with the name of its watcher, if that has one: /a "w1".
-struct Subject {
+struct EventSubject {
     QString what;
     QString watcher;
 };
 
-Subject subjectOf(const Event& e, const QString& text) {
+EventSubject subjectOf(const Event& e, const QString& text) {
     const bool isCallback = e.kind == EventKind::CallbackStarted || e.kind == EventKind::CallbackEnded;
     const qsizetype quote = isCallback && text.endsWith(QLatin1Char('"')) ? text.indexOf(QLatin1String(" \"")) : -1;
     if (quote < 0) return {text, {}};
