@@ -161,8 +161,10 @@ void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, cons
     constexpr std::ptrdiff_t kMostFaultsTold = 4;
     const Trace& trace = q.trace;
     const TimeInQuestion time = timeInQuestion(q, answer);
+    // Another fault can keep a client from opening its next session, but has not made it close this one.
+    const bool isOwnDoing = answer.question.id == WhySessionEnded && Facts(Answers{answer}).has(ClosedItself);
     for (std::size_t i = 0; i < faults.size(); ++i)
-        if (!time.has(faults[i].event)) missed.reset(i);
+        if (!time.has(faults[i].event) || (isOwnDoing && !isOneOf<CloseClient>(faults[i].command))) missed.reset(i);
     if (missed.none()) return;
     if (answer.isGeneric()) answer.facts.clear();
     const auto rest =
