@@ -259,26 +259,6 @@
         <translation>实验 %1：%2</translation>
     </message>
     <message>
-        <source>%1 (watch)</source>
-        <translation>%1（监听）</translation>
-    </message>
-    <message>
-        <source>%1 (stale read)</source>
-        <translation>%1（读到旧值）</translation>
-    </message>
-    <message>
-        <source>%1 (version check)</source>
-        <translation>%1（版本检查）</translation>
-    </message>
-    <message>
-        <source>%1 (next in line)</source>
-        <translation>%1（轮到下一个）</translation>
-    </message>
-    <message>
-        <source>%1 (two lock holders)</source>
-        <translation>%1（两个持锁者）</translation>
-    </message>
-    <message>
         <source>Untitled run</source>
         <translation>未命名的运行</translation>
     </message>
@@ -1269,6 +1249,14 @@
     <message>
         <source>Skipped, because the console cannot run it: %1</source>
         <translation>控制台无法执行，已跳过：%1</translation>
+    </message>
+    <message>
+        <source>Undone: %1</source>
+        <translation>已撤销：%1</translation>
+    </message>
+    <message>
+        <source>Redone: %1</source>
+        <translation>已重做：%1</translation>
     </message>
 </context>
 <context>
@@ -5585,6 +5573,30 @@
         <source>This lecture is very long, so some of its results are omitted.</source>
         <translation>这堂课很长，所以省略了部分结果。</translation>
     </message>
+    <message>
+        <source>Actions: %1</source>
+        <translation>操作：%1</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3: no data.</source>
+        <translation>%1 从 %3 读取了 %2：没有数据。</translation>
+    </message>
+    <message>
+        <source>That was stale, because %1 lacked the committed write %2.</source>
+        <translation>读到的是旧值，因为 %1 当时缺少已提交的写入 %2。</translation>
+    </message>
+    <message>
+        <source>That was up to date when %1 replied.</source>
+        <translation>%1 应答时，这就是最新的结果。</translation>
+    </message>
+    <message>
+        <source>The read had waited %1 behind %2&apos;s own %3 request.</source>
+        <translation>这次读取排在 %2 自己的 %3 请求后面等了 %1。</translation>
+    </message>
+    <message>
+        <source>The read had waited %1 for %2 to finish earlier requests.</source>
+        <translation>这次读取等了 %1，直到 %2 处理完更早的请求。</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>
@@ -7382,7 +7394,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 could not reach any of the instances that %2 listed.</source>
-        <translation>%2 列出的实例，%1 一个也连不上。</translation>
+        <translation>%2 列出的实例，%1 当时一个也连不上。</translation>
     </message>
     <message>
         <source>%2 sent %1 the instances of %3: %4.</source>
@@ -20160,20 +20172,12 @@ Screenshots: %1, saved in %2</source>
         <translation>投给 %1 的选票：已有 %2 张，需要 %3 张。</translation>
     </message>
     <message>
-        <source>%1 has a quorum (votes: %2 received, %3 needed). This server waits 200 ms in case a better vote arrives.</source>
-        <translation>%1 票数已够：已有 %2 票，需要 %3 票。已开始 200 ms 的等待，看有无更好的选票。</translation>
-    </message>
-    <message>
         <source>A better vote (for %1) arrived during the final wait, so the election continues.</source>
         <translation>及时来了更好的选票，投给 %1：不再等待，选举继续。</translation>
     </message>
     <message>
         <source>The vote for %1 is no better than this server&apos;s own, so it is discarded.</source>
         <translation>投给 %1 的选票并不比现在的选票更好：读过即弃。</translation>
-    </message>
-    <message>
-        <source>%1 is elected (votes: %2 received, %3 needed). No better vote arrived within 200 ms.</source>
-        <translation>%1 当选：得 %2 票，需要 %3 票。200 ms 内没有更好的选票。</translation>
     </message>
     <message>
         <source>%1 says it is already the leader, and a quorum is following it. No new election is needed.</source>
@@ -21603,6 +21607,14 @@ Screenshots: %1, saved in %2</source>
         <source>The client considers session %1 LOST, so it stops holding or waiting. Other clients may have had their turn in the meantime.</source>
         <translation>对这个客户端来说，会话 %1 已结束（LOST），所以它不再持有或等待。此后可能已轮到过别人。</translation>
     </message>
+    <message>
+        <source>%1 has a quorum (votes: %2 received, %3 needed). This server waits in case a better vote arrives (finalizeWait).</source>
+        <translation>%1 票数已够：已有 %2 票，需要 %3 票。已开始等待（finalizeWait），看有无更好的选票。</translation>
+    </message>
+    <message>
+        <source>%1 is elected (votes: %2 received, %3 needed). No better vote arrived within finalizeWait.</source>
+        <translation>%1 当选：得 %2 票，需要 %3 票。finalizeWait 内没有更好的选票。</translation>
+    </message>
 </context>
 <context>
     <name>RuleWords</name>
@@ -21636,7 +21648,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A ignored a vote from round %1, because it was already in round %2.</source>
-        <translation>%A 已经在第 %2 轮，所以忽略了一张第 %1 轮的选票。</translation>
+        <translation>%A 当时已在第 %2 轮，所以忽略了一张第 %1 轮的选票。</translation>
     </message>
     <message>
         <source>%A ignored a vote from a server whose data was missing.</source>
@@ -21648,7 +21660,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was still in round %2, so %A told it about round %3.</source>
-        <translation>%1 还在第 %2 轮，所以 %A 告诉它现在已是第 %3 轮。</translation>
+        <translation>%1 当时还在第 %2 轮，所以 %A 告诉它已经到了第 %3 轮。</translation>
     </message>
     <message>
         <source>%A told %1 that %2 had already been elected.</source>
@@ -21656,7 +21668,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A ignored a vote from %1, because neither was looking for a leader.</source>
-        <translation>%A 忽略了 %1 的选票，因为两者都不在寻找 leader。</translation>
+        <translation>%A 忽略了 %1 的选票，因为两者当时都不在寻找 leader。</translation>
     </message>
     <message>
         <source>%A replaced its unsent vote to %1 with a newer one.</source>
@@ -21688,11 +21700,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A heard from a quorum that %1 leads, but still needed to hear it from %1.</source>
-        <translation>%A 从过半服务器得知 %1 是 leader，但还需要 %1 亲自确认。</translation>
+        <translation>%A 从过半服务器得知 %1 是 leader，但当时还需要 %1 亲自确认。</translation>
     </message>
     <message>
         <source>%A was chosen in round %1, but it was already in round %2, so it did not lead.</source>
-        <translation>%A 在第 %1 轮被选中，但它已经在第 %2 轮，所以没有成为 leader。</translation>
+        <translation>%A 在第 %1 轮被选中，但它当时已在第 %2 轮，所以没有成为 leader。</translation>
     </message>
     <message>
         <source>%A heard from a quorum that it had been elected in round %4.</source>
@@ -21712,7 +21724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had no connection to %1, so its vote stayed in the queue.</source>
-        <translation>%A 与 %1 之间没有连接，所以选票留在了队列里。</translation>
+        <translation>%A 与 %1 之间当时没有连接，所以选票留在了队列里。</translation>
     </message>
     <message>
         <source>%1 runs standalone, so it does not listen for votes.</source>
@@ -21736,7 +21748,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A dropped %1, because %1 had a newer history than the leader.</source>
-        <translation>%1 的历史比 leader 还新，所以 %A 断开了与它的连接。</translation>
+        <translation>%1 当时的历史比 leader 还新，所以 %A 断开了与它的连接。</translation>
     </message>
     <message>
         <source>%A counted the ACKs for epoch %3: %1 so far, %2 needed.</source>
@@ -21752,7 +21764,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A could not join %1 yet, and tried again.</source>
-        <translation>%A 暂时还加入不了 %1，于是再试一次。</translation>
+        <translation>%A 当时还加入不了 %1，于是又试了一次。</translation>
     </message>
     <message>
         <source>%A chose %1, but could not join it, and started looking for a leader again.</source>
@@ -21760,7 +21772,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A and its learner were both at zxid %1, so there was nothing to send.</source>
-        <translation>%A 和它的 learner 的 zxid 都是 %1，所以没有需要发送的内容。</translation>
+        <translation>%A 和它的 learner 的 zxid 当时都是 %1，所以没有需要发送的内容。</translation>
     </message>
     <message>
         <source>%A sent a full snapshot, because forceSnapshotSync was set.</source>
@@ -21792,7 +21804,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s timeout ran out, but %A was too busy with its disk to notice.</source>
-        <translation>%A 的超时已到，但它正忙于写磁盘，没有察觉。</translation>
+        <translation>%A 的超时已到，但它当时正忙于写磁盘，没有察觉。</translation>
     </message>
     <message>
         <source>%A counted the ACKs for NEWLEADER: %1 so far, %2 needed.</source>
@@ -21840,7 +21852,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A could not go back to %1, because it had no log.</source>
-        <translation>%A 没有日志，无法退回到 %1。</translation>
+        <translation>%A 当时没有日志，无法退回到 %1。</translation>
     </message>
     <message>
         <source>%A proposed write %1.</source>
@@ -21864,7 +21876,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to finish writing its log before it could look for a leader.</source>
-        <translation>%A 必须先写完日志，才能开始寻找 leader。</translation>
+        <translation>%A 当时必须先写完日志，才能开始寻找 leader。</translation>
     </message>
     <message>
         <source>%A counted the ACKs for %1: %2 so far, %3 needed.</source>
@@ -21876,7 +21888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 had enough ACKs, but %A had to commit %2 first.</source>
-        <translation>写入 %1 的 ACK 已经够了，但 %A 必须先提交 %2。</translation>
+        <translation>写入 %1 的 ACK 已经够了，但 %A 当时必须先提交 %2。</translation>
     </message>
     <message>
         <source>%A ignored a late ACK from %P, because write %1 was already committed.</source>
@@ -21916,11 +21928,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A checks one request at a time, so this one had to wait.</source>
-        <translation>%A 一次只检查一个请求，所以这个请求要排队。</translation>
+        <translation>%A 一次只检查一个请求，所以这个请求当时只能排队。</translation>
     </message>
     <message>
         <source>%A was applying a write, so reads and pings had to wait.</source>
-        <translation>%A 正在应用一次写入，所以读请求和 ping 都要等待。</translation>
+        <translation>%A 当时正在应用一次写入，所以读请求和 ping 都要等待。</translation>
     </message>
     <message>
         <source>%A lost its quorum and stepped down.</source>
@@ -21956,7 +21968,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A found a log on its disk, but no valid snapshot.</source>
-        <translation>%A 的磁盘上有日志，却没有有效的快照。</translation>
+        <translation>%A 发现磁盘上有日志，却没有有效的快照。</translation>
     </message>
     <message>
         <source>%A found that its log entry %1 was corrupt.</source>
@@ -21968,11 +21980,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A found epoch %1 on its disk, which was older than its last write, %2.</source>
-        <translation>%A 磁盘上的 epoch 是 %1，比它最后的写入 %2 还旧。</translation>
+        <translation>%A 当时磁盘上的 epoch 是 %1，比它最后的写入 %2 还旧。</translation>
     </message>
     <message>
         <source>%A&apos;s files disagreed: it had accepted epoch %1, but was in epoch %2.</source>
-        <translation>%A 的文件互相矛盾：接受过的是 epoch %1，所处的却是 epoch %2。</translation>
+        <translation>%A 的文件当时互相矛盾：接受过的是 epoch %1，所处的却是 epoch %2。</translation>
     </message>
     <message>
         <source>%A took epoch %1 from a temporary file, because its epoch file was out of date.</source>
@@ -21984,19 +21996,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had no data, and db.autocreate was off, so its votes could not count until it had synchronized.</source>
-        <translation>%1 没有数据，而且 db.autocreate 已关闭，所以同步之前它的选票不算数。</translation>
+        <translation>%1 当时没有数据，而且 db.autocreate 已关闭，所以同步之前它的选票不算数。</translation>
     </message>
     <message>
         <source>%1 was missing from its own zoo.cfg.</source>
-        <translation>%1 不在它自己的 zoo.cfg 里。</translation>
+        <translation>%1 当时不在它自己的 zoo.cfg 里。</translation>
     </message>
     <message>
         <source>%A&apos;s zoo.cfg had observers, but fewer than the two voters that they need.</source>
-        <translation>%A 的 zoo.cfg 里有 observer，这就至少需要两个投票者，但投票者不够。</translation>
+        <translation>%A 的 zoo.cfg 里当时有 observer，这就至少需要两个投票者，但投票者不够。</translation>
     </message>
     <message>
         <source>%A could not load its data, because the full disk had left an empty log file (ZOOKEEPER-2332).</source>
-        <translation>磁盘写满留下了一个空日志文件，所以 %A 无法加载数据（ZOOKEEPER-2332）。</translation>
+        <translation>磁盘写满留下了一个空日志文件，所以 %A 没能加载数据（ZOOKEEPER-2332）。</translation>
     </message>
     <message>
         <source>%A deleted an empty log file that the full disk had left.</source>
@@ -22028,15 +22040,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A runs standalone, so %1&apos;s request had to wait for the disk.</source>
-        <translation>%A 以单机模式运行，所以 %1 的请求要等磁盘。</translation>
+        <translation>%A 以单机模式运行，所以 %1 的请求当时要等磁盘。</translation>
     </message>
     <message>
         <source>%A dropped a request from %1, whose session was ending.</source>
-        <translation>%1 的会话正在结束，所以 %A 丢弃了它的请求。</translation>
+        <translation>%1 的会话当时正在结束，所以 %A 丢弃了它的请求。</translation>
     </message>
     <message>
         <source>%A stopped reading from a client, because it had %1 requests in progress and its limit was %2.</source>
-        <translation>%A 正在处理 %1 个请求，而上限是 %2，所以暂停读取一个客户端的请求。</translation>
+        <translation>%A 当时正在处理 %1 个请求，而上限是 %2，所以暂停读取一个客户端的请求。</translation>
     </message>
     <message>
         <source>%A forwarded the request to the leader, %1.</source>
@@ -22116,11 +22128,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A still had no quorum, so it started serving read-only clients.</source>
-        <translation>%A 仍凑不够过半服务器，于是开始为只读客户端提供服务。</translation>
+        <translation>%A 当时仍凑不够过半服务器，于是开始为只读客户端提供服务。</translation>
     </message>
     <message>
         <source>%A was in read-only mode, so it rejected the %1 request.</source>
-        <translation>%A 处于只读模式，所以拒绝了 %1 请求。</translation>
+        <translation>%A 当时处于只读模式，所以拒绝了 %1 请求。</translation>
     </message>
     <message>
         <source>%A discarded the watches of a connection that had closed.</source>
@@ -22144,11 +22156,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A sent %2 to %1, and kept the persistent watch.</source>
-        <translation>%A 向 %1 发送了 %2，持久监听继续保留。</translation>
-    </message>
-    <message>
-        <source>The znode had changed while %1 was disconnected, so %A sent %2 at once.</source>
-        <translation>%1 断开期间 znode 发生了变化，所以 %A 立即发送了 %2。</translation>
+        <translation>%A 向 %1 发送了 %2，并保留了持久监听。</translation>
     </message>
     <message>
         <source>%A set a persistent watch for %1.</source>
@@ -22168,7 +22176,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had no such watch of %1 to remove.</source>
-        <translation>%A 上没有 %1 的这种监听可以移除。</translation>
+        <translation>%A 上当时没有 %1 的这种监听可以移除。</translation>
     </message>
     <message>
         <source>%A confirmed that %1 had the watch, and kept it.</source>
@@ -22179,12 +22187,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 恢复了客户端的监听，并触发了 znode 在 zxid %1 之后有变化的一次性监听。</translation>
     </message>
     <message>
-        <source>%A sent its watches to its new server.</source>
-        <translation>%A 把自己的监听发给了新的服务器。</translation>
-    </message>
-    <message>
         <source>%A had no such watcher to remove.</source>
-        <translation>%A 没有这种 Watcher 可以移除。</translation>
+        <translation>%A 当时没有这种 Watcher 可以移除。</translation>
     </message>
     <message>
         <source>%A queued %2 for its watchers, which used them up.</source>
@@ -22276,7 +22280,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had nothing to release at %T.</source>
-        <translation>%A 在 %T 没有什么可以释放的。</translation>
+        <translation>%A 当时在 %T 没有什么可以释放的。</translation>
     </message>
     <message>
         <source>%A gave up on %T, because its create request failed with %2.</source>
@@ -22284,7 +22288,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, and did not know whether its %2 request for %T went through.</source>
-        <translation>%A 的连接断了，不知道它对 %T 的 %2 请求是否已经生效。</translation>
+        <translation>%A 的连接断了，当时不知道它对 %T 的 %2 请求是否已经生效。</translation>
     </message>
     <message>
         <source>%A found its own znode under %T, so only the reply had been lost.</source>
@@ -22308,7 +22312,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A crashed, which left its znode under %T in place for the rest of its session.</source>
-        <translation>%A 崩溃了。它在 %T 下的 znode 会一直保留到会话过期。</translation>
+        <translation>%A 崩溃了，它在 %T 下的 znode 当时留了下来，要到会话结束才删除。</translation>
     </message>
     <message>
         <source>%A acquired the lock on %T.</source>
@@ -22316,7 +22320,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for %T, and watched the holder&apos;s znode, like all other waiters.</source>
-        <translation>%A 在等待 %T，和其他等待者一样监听持有者的 znode。</translation>
+        <translation>%A 曾等待 %T，和其他等待者一样监听了持有者的 znode。</translation>
     </message>
     <message>
         <source>The znode that %A wanted to watch was already gone, so %A looked at the line for %T again.</source>
@@ -22336,7 +22340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, so it could no longer be sure of its place at %T.</source>
-        <translation>%A 的连接断了，所以它无法再确定自己在 %T 的位置。</translation>
+        <translation>%A 的连接断了，所以它当时无法再确定自己在 %T 的位置。</translation>
     </message>
     <message>
         <source>%A reconnected with the same session, and kept its place at %T.</source>
@@ -22352,7 +22356,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for a writer that was ahead of it at %T.</source>
-        <translation>%A 在 %T 等待排在它前面的写者。</translation>
+        <translation>%A 曾在 %T 等待排在它前面的写者。</translation>
     </message>
     <message>
         <source>%A won the election for %T.</source>
@@ -22360,15 +22364,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, so it stepped down at %T: its session could expire unnoticed.</source>
-        <translation>%A 的连接断了，所以它在 %T 主动退位：它的会话可能在不知不觉中过期。</translation>
+        <translation>%A 的连接断了，所以它在 %T 主动退位了：它的会话可能在不知不觉中过期。</translation>
     </message>
     <message>
         <source>%A got %1, so it read %T again and set a new watch.</source>
         <translation>%A 收到了 %1，于是重新读取 %T 并设置新的监听。</translation>
-    </message>
-    <message>
-        <source>%A gave up on its session, so what it knew about %T could be out of date.</source>
-        <translation>%A 放弃了自己的会话，它所知道的 %T 可能已经过时。</translation>
     </message>
     <message>
         <source>%A had a new session, so it started over with %T.</source>
@@ -22376,15 +22376,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%T did not exist yet, so %A set a watch for its creation.</source>
-        <translation>%T 还不存在，所以 %A 设置了监听，等它被创建。</translation>
-    </message>
-    <message>
-        <source>%A joined %T with an ephemeral znode, and stays a member as long as its session lasts.</source>
-        <translation>%A 用一个临时节点加入了 %T，会话在，它就一直是成员。</translation>
+        <translation>%T 当时还不存在，所以 %A 设置了监听，等它被创建。</translation>
     </message>
     <message>
         <source>%A&apos;s name in %T still belonged to another session, so %A had to wait for that to end.</source>
-        <translation>%A 在 %T 中的名字还属于另一个会话，等那个会话结束后由 %A 接手。</translation>
+        <translation>%A 在 %T 中的名字当时还属于另一个会话，所以 %A 只好等那个会话结束。</translation>
     </message>
     <message>
         <source>%A lost its connection, which by itself did not remove it from %T.</source>
@@ -22396,7 +22392,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A was disconnected, and kept its last known copy of %T, which could go stale.</source>
-        <translation>%A 的连接断了。它还在使用最后一次读到的 %T，内容可能已经过时。</translation>
+        <translation>%A 的连接断了。它当时保留了最后一次读到的 %T，内容可能已经过时。</translation>
     </message>
     <message>
         <source>%A got %1, and read only that znode into its cache.</source>
@@ -22412,7 +22408,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A passed the barrier %T, because that znode did not exist.</source>
-        <translation>屏障 %T 的 znode 不存在，所以 %A 通过了。</translation>
+        <translation>屏障 %T 的 znode 当时不存在，所以 %A 通过了。</translation>
     </message>
     <message>
         <source>%A began to wait at %T, where it counted %2 of %3 participants at that time.</source>
@@ -22436,7 +22432,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection while waiting at %T, and could not tell how far the others got.</source>
-        <translation>%A 在 %T 等待时连接断了，不知道其他参与者进行到了哪一步。</translation>
+        <translation>%A 在 %T 等待时连接断了，当时不知道其他参与者进行到了哪一步。</translation>
     </message>
     <message>
         <source>%A entered %T too early, because losing its connection woke it up.</source>
@@ -22452,7 +22448,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got %2, and could not tell whether its element was added to %T.</source>
-        <translation>%A 得到了 %2，不知道元素是否已加入 %T。</translation>
+        <translation>%A 得到了 %2，当时不知道元素是否已加入 %T。</translation>
     </message>
     <message>
         <source>%A found the queue %T empty, and began to wait for an element.</source>
@@ -22467,16 +22463,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 发现队列 %T 是空的，什么也没取到。</translation>
     </message>
     <message>
-        <source>Another client took element %1 first, so %A tried the next one.</source>
-        <translation>元素 %1 被别的客户端先取走了，于是 %A 尝试下一个。</translation>
-    </message>
-    <message>
         <source>Element %1 was gone, but %A got no reply, so it assumed that another client took it.</source>
         <translation>元素 %1 已经没有了，但 %A 没收到应答，于是认为是别的客户端取走的。</translation>
     </message>
     <message>
         <source>%A thought that it held %T, so it wrote to the resource with token %1.</source>
-        <translation>%A 认为自己持有 %T，于是带着令牌 %1 写入资源。</translation>
+        <translation>%A 当时认为自己持有 %T，于是带着令牌 %1 写入资源。</translation>
     </message>
     <message>
         <source>%A ignores its connection&apos;s state, so it wrote to the resource with token %1.</source>
@@ -22484,7 +22476,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A wrote nothing, because it did not think that it held %T.</source>
-        <translation>%A 不认为自己持有 %T，所以什么也没写。</translation>
+        <translation>%A 当时不认为自己持有 %T，所以什么也没写。</translation>
     </message>
     <message>
         <source>The resource accepted %A&apos;s write with token %1.</source>
@@ -22496,7 +22488,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The packet had to wait at a link that was cut.</source>
-        <translation>数据包停在一条被切断的链路前。</translation>
+        <translation>数据包曾停在一条被切断的链路前。</translation>
     </message>
     <message>
         <source>The packet was lost, because its receiver was down.</source>
@@ -22520,7 +22512,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The packet had to wait, because TCP got no confirmations through the cut in the other direction.</source>
-        <translation>反方向的链路被切断，TCP 收不到确认，所以数据包在等待。</translation>
+        <translation>反方向的链路被切断，TCP 收不到确认，所以数据包当时只能等待。</translation>
     </message>
     <message>
         <source>TCP put off resending the packet by %2, doubling its wait after each failure.</source>
@@ -22599,10 +22591,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上的 Eureka 晚了 %1 才运行，于是把每份租约都延长了这么久。</translation>
     </message>
     <message>
-        <source>Eureka on %A got too few renewals, so it entered self-preservation and evicts nothing.</source>
-        <translation>%A 上的 Eureka 收到的续约太少，于是进入自我保护，不再剔除实例。</translation>
-    </message>
-    <message>
         <source>Eureka on %A got enough renewals again, so leases could expire.</source>
         <translation>%A 上的 Eureka 又收到了足够的续约，租约可以过期了。</translation>
     </message>
@@ -22644,7 +22632,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A reached no Eureka server, so it kept its list, which was %1 old.</source>
-        <translation>%A 连不上任何 Eureka 服务器，于是继续使用 %1 前的列表。</translation>
+        <translation>%A 当时连不上任何 Eureka 服务器，于是继续使用 %1 前的列表。</translation>
     </message>
     <message>
         <source>%A got no reply from Eureka on %1, and tried again.</source>
@@ -22672,7 +22660,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A could not get the list, because it had no connection to ZooKeeper.</source>
-        <translation>%A 没有连上 ZooKeeper，所以拿不到列表。</translation>
+        <translation>%A 当时没有连上 ZooKeeper，所以没拿到列表。</translation>
     </message>
     <message>
         <source>%A lost its connection to ZooKeeper before the list arrived.</source>
@@ -22684,7 +22672,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had no list, because it had never reached a Eureka server.</source>
-        <translation>%A 从来没连上过 Eureka 服务器，所以没有列表。</translation>
+        <translation>%A 此前从没连上过 Eureka 服务器，所以没有列表。</translation>
     </message>
     <message>
         <source>%A used its cached list, which ZooKeeper&apos;s watches keep up to date.</source>
@@ -22696,11 +22684,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s list was correct.</source>
-        <translation>%A 的列表是正确的。</translation>
+        <translation>%A 当时的列表是正确的。</translation>
     </message>
     <message>
         <source>%A&apos;s list was out of date (instances gone or unreachable: %3, missing: %4).</source>
-        <translation>%A 的列表已过时（已消失或连不上的实例：%3 个，缺少：%4 个）。</translation>
+        <translation>%A 当时的列表已过时（已消失或连不上的实例：%3 个，缺少：%4 个）。</translation>
     </message>
     <message>
         <source>%A called an instance and got a reply.</source>
@@ -22716,7 +22704,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A still needs a quorum of the other configuration: %1 so far, %2 needed.</source>
-        <translation>%A 还需要另一份配置也过半：已有 %1 台，需要 %2 台。</translation>
+        <translation>%A 当时还需要另一份配置也过半：已有 %1 台，需要 %2 台。</translation>
     </message>
     <message>
         <source>%A proposed to go from %3 to %2 voters, which needed a quorum in both configurations.</source>
@@ -22796,7 +22784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, %A stayed the leader without a quorum.</source>
-        <translation>规则已关闭，%A 没有过半支持，却仍然担任 leader。</translation>
+        <translation>规则已关闭，%A 当时没有过半支持，却仍然担任 leader。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A accepted a client that had seen zxid %1, although %A was only at %2.</source>
@@ -22932,7 +22920,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got COMMIT %1, although it expected COMMIT %2.</source>
-        <translation>%A 在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
+        <translation>%A 当时在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
     </message>
     <message>
         <source>%A held a sync request back for the commit of write %1.</source>
@@ -22980,11 +22968,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s disk was full, so %A stopped logging and acknowledging writes.</source>
-        <translation>%A 的磁盘已满，所以 %A 不再记录和确认写入。</translation>
+        <translation>%A 的磁盘当时已满，所以 %A 停止了记录和确认写入。</translation>
     </message>
     <message>
         <source>%A could not store epoch %1, because its disk was full.</source>
-        <translation>%A 的磁盘已满，无法保存 epoch %1。</translation>
+        <translation>%A 的磁盘当时已满，没能保存 epoch %1。</translation>
     </message>
     <message>
         <source>%A refused %P, because %P had seen zxid %1 and %A was only at %2.</source>
@@ -23000,11 +22988,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for %T, and watched only the znode ahead of its own.</source>
-        <translation>%A 需要等待 %T，只监听了排在自己前面的那个节点。</translation>
-    </message>
-    <message>
-        <source>%A gave up on %T together with its session.</source>
-        <translation>%A 放弃了会话，也就放弃了 %T。</translation>
+        <translation>%A 当时需要等待 %T，只监听了排在自己前面的那个节点。</translation>
     </message>
     <message>
         <source>%A did not notify %1, which had no permission to read the znode.</source>
@@ -23024,7 +23008,39 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A did not apply write %1 at once, because that needed a separate step after the commit.</source>
-        <translation>%A 还没有应用写入 %1，因为应用是提交之后单独的一步。</translation>
+        <translation>%A 没有立即应用写入 %1，因为应用是提交之后单独的一步。</translation>
+    </message>
+    <message>
+        <source>%1 had missed a change to the znode, so %A sent %2 as soon as %1 had reconnected.</source>
+        <translation>%1 错过了 znode 的一次变化，所以它一重新连上，%A 就发送了 %2。</translation>
+    </message>
+    <message>
+        <source>%A sent its watches again on the new connection.</source>
+        <translation>%A 在新连接上重新发送了自己的监听。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s library stopped using its session, so %A could no longer count on its place at %T.</source>
+        <translation>%A 的客户端库停用了它的会话，所以 %A 不能再指望自己在 %T 的位置。</translation>
+    </message>
+    <message>
+        <source>%A could no longer use its session, so it could not continue at %T.</source>
+        <translation>%A 当时已无法再使用自己的会话，所以不能继续参与 %T。</translation>
+    </message>
+    <message>
+        <source>%A joined %T with an ephemeral znode.</source>
+        <translation>%A 用一个临时节点加入了 %T。</translation>
+    </message>
+    <message>
+        <source>Element %1 was already gone, so %A tried the next one.</source>
+        <translation>元素 %1 已经没有了，于是 %A 尝试下一个。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got too few renewals, so it entered self-preservation and stopped evicting.</source>
+        <translation>%A 上的 Eureka 收到的续约太少，于是进入了自我保护，停止了剔除实例。</translation>
+    </message>
+    <message>
+        <source>%A got %1, which woke it up at %T.</source>
+        <translation>%A 收到了 %1，于是在 %T 被唤醒。</translation>
     </message>
 </context>
 <context>
@@ -24480,6 +24496,42 @@ Screenshots: %1, saved in %2</source>
         <source>Presenting a lecture</source>
         <translation>正在演示</translation>
     </message>
+    <message>
+        <source>The result that you edited is kept in a pinned branch.</source>
+        <translation>你编辑过的结果保留在一个固定分支中。</translation>
+    </message>
+    <message>
+        <source>Undo the edit</source>
+        <translation>撤销编辑</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Next topic</source>
+        <translation>下一个主题</translation>
+    </message>
+    <message>
+        <source>Edit title and answer…</source>
+        <translation>编辑标题和答案…</translation>
+    </message>
+    <message>
+        <source>Heal slow and lossy links</source>
+        <translation>恢复变慢或丢包的链路</translation>
+    </message>
+    <message>
+        <source>Watch (%1)</source>
+        <translation>监听（%1）</translation>
+    </message>
+    <message>
+        <source>Client election</source>
+        <translation>客户端选举</translation>
+    </message>
+    <message>
+        <source>Another client joins the election</source>
+        <translation>再让一个客户端参加选举</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -25154,6 +25206,10 @@ Screenshots: %1, saved in %2</source>
         <comment>several servers</comment>
         <translation>%1 都发现 %2 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
+    <message>
+        <source>%1&apos;s old session ended, and any ephemeral znodes that it owned were deleted.</source>
+        <translation>%1 的旧会话结束了，该会话拥有的临时节点都被删除。</translation>
+    </message>
 </context>
 <context>
     <name>StudyRecord</name>
@@ -25612,6 +25668,125 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>Topic</name>
+    <message>
+        <source>The sessions of %1 survived: the new leader restarted their timeouts, and the clients reconnected.</source>
+        <translation>%1 的会话都保住了：新 leader 重新开始计算超时，客户端也已重连。</translation>
+    </message>
+    <message>
+        <source>%1 kept their sessions.</source>
+        <translation>%1 都保住了会话。</translation>
+    </message>
+    <message>
+        <source>%1 are connected again, with new sessions.</source>
+        <translation>%1 已重新连接，使用的是新会话。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 expired without any ephemeral znodes.</source>
+        <translation>%1 的会话已过期，它们没有临时节点。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 expired, so their ephemeral znodes were deleted.</source>
+        <translation>%1 的会话已过期，因此它们的临时节点被删除了。</translation>
+    </message>
+    <message>
+        <source>The old sessions of %1 expired, so their ephemeral znodes were deleted.</source>
+        <translation>%1 的旧会话已过期，因此这些会话的临时节点被删除了。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 were lost with the servers&apos; data.</source>
+        <translation>%1 的会话随服务器的数据一起丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 do not know yet that their sessions have ended.</source>
+        <translation>%1 还不知道自己的会话已经结束。</translation>
+    </message>
+    <message>
+        <source>%1 now know that their sessions are over.</source>
+        <translation>%1 现在知道自己的会话已经结束。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect: they reach no server that has a leader.</source>
+        <translation>%1 无法连接：它们连不上任何有 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>%1 still have their watches on %2.</source>
+        <translation>%1 对 %2 的监听仍然有效。</translation>
+    </message>
+    <message>
+        <source>The watches of %1 on %2 ended with their sessions.</source>
+        <translation>%1 对 %2 的监听随各自的会话结束了。</translation>
+    </message>
+    <message>
+        <source>%1 are still there, unchanged.</source>
+        <translation>%1 都还在，没有变化。</translation>
+    </message>
+    <message>
+        <source>%1 are gone, although nobody deleted them.</source>
+        <translation>%1 不见了，尽管没有人删除它们。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 are still alive.</source>
+        <translation>%1 的会话都还有效。</translation>
+    </message>
+    <message>
+        <source>The servers have not ended the old sessions of %1 yet.</source>
+        <translation>服务器还没有结束 %1 的旧会话。</translation>
+    </message>
+    <message>
+        <source>The library of %1, Curator, gave up their sessions by itself, after a whole timeout without a connection.</source>
+        <translation>%1 的客户端库 Curator 在整个超时时间内都没有连接，于是自行放弃了会话。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed or deleted until a leader has a quorum again.</source>
+        <translation>在 leader 重新得到过半支持之前，%1 不能被修改或删除。</translation>
+    </message>
+    <message>
+        <source>%1 have not been notified about %2 so far.</source>
+        <translation>%1 到目前为止都没有收到关于 %2 的通知。</translation>
+    </message>
+    <message>
+        <source>%1 still have their znodes under %2.</source>
+        <translation>%1 在 %2 下的 znode 都还在。</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Recipes</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Registries</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>Verdict</name>
     <message>
         <source>%1 created %2 with the value “%4” through %3.</source>
@@ -25647,7 +25822,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had no connection, so its request was never sent (%2).</source>
-        <translation>%1 没有连接，所以请求没有发出（%2）。</translation>
+        <translation>%1 当时没有连接，所以请求没有发出（%2）。</translation>
     </message>
     <message>
         <source>%1 lost its connection before a reply arrived (%2).</source>
@@ -25843,7 +26018,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes stopped for %1 on this slowed network, and no committed write was lost.</source>
-        <translation>由于网络被调慢，写入中断了 %1，已提交的写入都没有丢失。</translation>
+        <translation>在这个被调慢的网络上，写入中断了 %1，已提交的写入都没有丢失。</translation>
     </message>
     <message>
         <source>Writes stopped for %1.</source>
@@ -26115,7 +26290,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum was already following %2, so %1 joined without a new election.</source>
-        <translation>已有过半服务器在跟随 %2，所以 %1 直接加入，没有重新选举。</translation>
+        <translation>当时已有过半服务器在跟随 %2，所以 %1 直接加入，没有重新选举。</translation>
     </message>
     <message>
         <source>Every voter starts a round by voting for itself, and %1 had seen no better vote.</source>
@@ -26135,7 +26310,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 and %2 were both at zxid %3, so there was nothing to send.</source>
-        <translation>%1 和 %2 的 zxid 都是 %3，所以没有需要发送的内容。</translation>
+        <translation>%1 和 %2 当时的 zxid 都是 %3，所以没有需要发送的内容。</translation>
     </message>
     <message>
         <source>%1 already had %2&apos;s last write, %3, so the DIFF was empty.</source>
@@ -26143,11 +26318,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which %2 had too, so only the writes after it were needed, up to %4.</source>
-        <translation>%1 的最后一次写入是 %3，%2 也有它，所以只需发送其后直到 %4 的写入。</translation>
+        <translation>%1 当时的最后一次写入是 %3，%2 也有它，所以只需发送其后直到 %4 的写入。</translation>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which is not in %2&apos;s history, so %1 had to go back to %4.</source>
-        <translation>%1 的最后一次写入是 %3，它不在 %2 的历史中，所以 %1 必须退回到 %4。</translation>
+        <translation>%1 当时的最后一次写入是 %3，它不在 %2 的历史中，所以 %1 必须退回到 %4。</translation>
     </message>
     <message>
         <source>%1&apos;s last write, %3, is not in %2&apos;s history, and TRUNC is not used when the leader&apos;s next write (%4) is in another epoch.</source>
@@ -26370,10 +26545,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 已决定结束 %1 的会话，但这也是一次写入，而且还没有提交。</translation>
     </message>
     <message>
-        <source>%1 does not know yet, because no server has been able to tell it.</source>
-        <translation>%1 还不知道，因为还没有服务器能告诉它。</translation>
-    </message>
-    <message>
         <source>%1 closed its own session.</source>
         <translation>%1 自己关闭了会话。</translation>
     </message>
@@ -26407,11 +26578,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked the committed write %2.</source>
-        <translation>%1 用自己的数据树应答，而树中缺少已提交的写入 %2。</translation>
-    </message>
-    <message>
-        <source>Write %2 was committed a moment before %1 heard of it, and reads do not wait for that.</source>
-        <translation>写入 %2 提交后，%1 稍晚才得知，而读请求不会等待。</translation>
+        <translation>%1 用自己的数据树应答，而树中当时缺少已提交的写入 %2。</translation>
     </message>
     <message>
         <source>Write %2 has changed %1 since then.</source>
@@ -26824,10 +26991,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2 gets no reply in the next %1.</source>
         <translation>接下来 %1 内，%2 收不到应答。</translation>
-    </message>
-    <message>
-        <source>%2 sees the newer %3 only if it reads again.</source>
-        <translation>%2 只有再次读取，才会看到较新的 %3。</translation>
     </message>
     <message>
         <source>%2 does not find out in the next %1.</source>
@@ -27715,7 +27878,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 expected version %2, but the version was %3.</source>
-        <translation>%1 期望的版本是 %2，但实际版本是 %3。</translation>
+        <translation>%1 期望的版本是 %2，但当时实际版本是 %3。</translation>
     </message>
     <message>
         <source>%1 expected configuration version %2, but another one was in force.</source>
@@ -27799,7 +27962,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An earlier reconfiguration was not committed yet, and the leader accepts only one at a time.</source>
-        <translation>上一次重新配置还没有提交，而 leader 一次只接受一个。</translation>
+        <translation>上一次重新配置当时还没有提交，而 leader 一次只接受一个。</translation>
     </message>
     <message>
         <source>A new voter counts only once it is running and has synchronized with the leader.</source>
@@ -27808,14 +27971,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The server could not parse the request.</source>
         <translation>服务器无法解析这个请求。</translation>
-    </message>
-    <message>
-        <source>An earlier operation of the multi had failed, so this one was not tried.</source>
-        <translation>multi 中前面的操作已经失败，所以这个操作没有执行。</translation>
-    </message>
-    <message>
-        <source>The server reported a failure of its own, and gave no details.</source>
-        <translation>服务器报告自身出错，但没有给出细节。</translation>
     </message>
     <message>
         <source>What is unusual about %1?</source>
@@ -27915,7 +28070,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was at zxid %3, but %2 had writes in memory only from %4 on, and could not fill the gap from its log.</source>
-        <translation>%1 的 zxid 是 %3，但 %2 内存中保留的写入从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
+        <translation>%1 当时的 zxid 是 %3，但 %2 内存中保留的写入从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
     </message>
     <message>
         <source>%1 was at zxid %3, and %2 could not continue from there with a DIFF, so it sent a snapshot.</source>
@@ -28103,7 +28258,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s reply was stale, because its own tree lacked write %2.</source>
-        <translation>%1 的应答是过时的，因为它自己的树里没有写入 %2。</translation>
+        <translation>%1 的应答是过时的，因为它自己的树里当时没有写入 %2。</translation>
     </message>
     <message>
         <source>Write %1 was committed with ACKs from a quorum: %2.</source>
@@ -28338,10 +28493,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 已与 leader %2 同步，现在为客户端提供服务。</translation>
     </message>
     <message>
-        <source>%1 has given up %2, because its library drops a session after a whole timeout without a connection.</source>
-        <translation>%1 已放弃 %2，因为断开满一个会话超时后，它的客户端库会放弃会话。</translation>
-    </message>
-    <message>
         <source>%1 now serve clients.</source>
         <translation>%1 现在为客户端提供服务。</translation>
     </message>
@@ -28351,7 +28502,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s disk was full, so it stopped logging and acknowledging writes.</source>
-        <translation>%1 的磁盘已满，因此不再记录和确认写入。</translation>
+        <translation>%1 的磁盘当时已满，因此不再记录和确认写入。</translation>
     </message>
     <message>
         <source>%1 cannot reach %2, and can serve only read-only clients.</source>
@@ -28443,7 +28594,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was ephemeral, but the session in which %2 created it had not expired yet.</source>
-        <translation>%1 是临时节点，但 %2 创建它时所用的会话还没有过期。</translation>
+        <translation>%1 是临时节点，但 %2 创建它时所用的会话当时还没有过期。</translation>
     </message>
     <message>
         <source>The notification about %2 never reached %1, because its connection was lost.</source>
@@ -28636,10 +28787,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>No vote is in flight, so the election waits until a server sends its vote again.</source>
         <translation>没有选票在传输中，所以选举要等到某台服务器重发选票才能继续。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s library had restored the watch on %2 when it reconnected.</source>
-        <translation>%1 重新连接时，客户端库已恢复了对 %2 的监听。</translation>
     </message>
     <message>
         <source>The notification about %2 reached %1 before this reply: a notification always comes before newer data.</source>
@@ -28880,6 +29027,198 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 has no vote until a reconfiguration adds it.</source>
         <translation>在重新配置把 %1 加入之前，它没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 has given up %2, because its library, Curator, drops a session after a whole timeout without a connection.</source>
+        <translation>%1 已放弃 %2，因为断开满一个会话超时后，它的客户端库 Curator 会放弃会话。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s old session was lost with the servers&apos; data.</source>
+        <translation>%1 的旧会话随服务器的数据一起丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 is not in %2&apos;s tree.</source>
+        <translation>%2 的数据树中没有 %1。</translation>
+    </message>
+    <message>
+        <source>%1 was not notified again: its watch on %2 fired when it reconnected, and a watch fires only once.</source>
+        <translation>%1 没有再次收到通知：它对 %2 的监听已在重连时触发，而监听只触发一次。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s notification about %2 is waiting for an earlier callback to end.</source>
+        <translation>%1 收到的 %2 的通知正在等待前面的回调结束。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s notification about %2 waited %3, because callbacks run one at a time.</source>
+        <translation>%1 收到的 %2 的通知等待了 %3，因为回调只能逐个执行。</translation>
+    </message>
+    <message>
+        <source>%1 is still the leader.</source>
+        <translation>%1 仍然是 leader。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session is still alive.</source>
+        <translation>%1 的会话仍然有效。</translation>
+    </message>
+    <message>
+        <source>The servers have not ended %1&apos;s old session yet.</source>
+        <translation>服务器还没有结束 %1 的旧会话。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s library, Curator, gave up its session by itself, after a whole timeout without a connection.</source>
+        <translation>断开满一个会话超时后，%1 的客户端库 Curator 自行放弃了会话。</translation>
+    </message>
+    <message>
+        <source>No session can expire without a leader that has a quorum.</source>
+        <translation>没有得到过半支持的 leader，任何会话都不会过期。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed or deleted until a leader has a quorum again.</source>
+        <translation>在 leader 重新得到过半支持之前，%1 不能被修改或删除。</translation>
+    </message>
+    <message>
+        <source>%1 has not been notified about %2 so far.</source>
+        <translation>%1 到目前为止还没有收到 %2 的通知。</translation>
+    </message>
+    <message>
+        <source>%1 still has its znode under %2.</source>
+        <translation>%1 在 %2 下的 znode 仍然存在。</translation>
+    </message>
+    <message>
+        <source>%1, because readers share the lock and no writer is ahead of it.</source>
+        <translation>%1，因为读锁可以共享，而且它前面没有写者。</translation>
+    </message>
+    <message>
+        <source>%3, but %1 was notified only when it reconnected to %2.</source>
+        <translation>%3，但 %1 重连到 %2 时才收到通知。</translation>
+    </message>
+    <message>
+        <source>%2, but %1&apos;s session survived.</source>
+        <translation>%2，但 %1 的会话仍然有效。</translation>
+    </message>
+    <message>
+        <source>%1 had a newer history than %2 (zxid %3 against %4), but %2 was elected without counting %1&apos;s vote.</source>
+        <translation>%1 当时的历史比 %2 新（zxid %3 对 %4），但 %2 当选时没有计入 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s vote arrived before %2 was LOOKING, and did not arrive again before %2 was elected.</source>
+        <translation>%1 的选票到达时 %2 还没进入 LOOKING，而 %2 当选之前这张选票没有再次到达。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s vote did not reach %2 before %2 was elected.</source>
+        <translation>%2 当选之前，%1 的选票没有到达 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was cut off from %2 when %2 was elected.</source>
+        <translation>%2 当选时，%1 与 %2 之间的链路不通。</translation>
+    </message>
+    <message>
+        <source>%1 was not running when %2 was elected.</source>
+        <translation>%2 当选时，%1 没有在运行。</translation>
+    </message>
+    <message>
+        <source>%1 was not LOOKING yet when %2 was elected, so it had cast no vote.</source>
+        <translation>%2 当选时，%1 还没进入 LOOKING，所以没有投票。</translation>
+    </message>
+    <message>
+        <source>%1 loaded its snapshot of zxid %2, and replayed the log after that (writes: %3).</source>
+        <translation>%1 加载了 zxid %2 的快照，并重放了其后的日志（写入：%3 次）。</translation>
+    </message>
+    <message>
+        <source>%1 found no snapshot and no log, so it began with an empty tree.</source>
+        <translation>%1 没有找到快照和日志，所以从空的数据树开始。</translation>
+    </message>
+    <message>
+        <source>Write %1 was proposed to end a session of %2.</source>
+        <translation>提议写入 %1 是为了结束 %2 的一个会话。</translation>
+    </message>
+    <message>
+        <source>Write %1 ends an earlier session of %2, and deletes any ephemeral znodes that it owned.</source>
+        <translation>写入 %1 结束 %2 之前的一个会话，并删除该会话拥有的临时节点。</translation>
+    </message>
+    <message>
+        <source>%1 had logged write %2 before that election.</source>
+        <translation>在那次选举之前，%1 已把写入 %2 记入日志。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log has a different write under zxid %2, which was used twice.</source>
+        <translation>zxid %2 被用了两次，%1 的日志里是另一次写入。</translation>
+    </message>
+    <message>
+        <source>The leader looks for such znodes only once every %1.</source>
+        <translation>leader 每隔 %1 才检查一次这类 znode。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s later %2 request failed with %4, so it did not change %3.</source>
+        <translation>%1 后来的 %2 请求失败了（%4），所以没有改变 %3。</translation>
+    </message>
+    <message>
+        <source>Write %3 changed %2, which fired %1&apos;s recursive watch further up (%4).</source>
+        <translation>写入 %3 改变了 %2，触发了 %1 设在上层的递归监听（%4）。</translation>
+    </message>
+    <message>
+        <source>Write %1 stored the same data in %2 again, but every setData raises the version and fires the watch.</source>
+        <translation>写入 %1 向 %2 存入了相同的数据，但每次 setData 都会增加版本并触发监听。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s library had restored the watch that covers %2 when it reconnected.</source>
+        <translation>%1 的客户端库在重新连接时恢复了覆盖 %2 的监听。</translation>
+    </message>
+    <message>
+        <source>No committed write has made a change that %1&apos;s watch on %2 would report.</source>
+        <translation>还没有哪次已提交的写入做出过 %1 对 %2 的监听会报告的变化。</translation>
+    </message>
+    <message>
+        <source>%2 is the only server whose address %1 has.</source>
+        <translation>%1 只有 %2 这一台服务器的地址。</translation>
+    </message>
+    <message>
+        <source>%1 resumed its session on %2, because a session outlasts a connection.</source>
+        <translation>%1 在 %2 上恢复了会话，因为连接断开并不会结束会话。</translation>
+    </message>
+    <message>
+        <source>%1 tries its only server, %2, again in %3.</source>
+        <translation>%1 将在 %3 后重试它唯一的服务器 %2。</translation>
+    </message>
+    <message>
+        <source>%1 does not know yet: it can learn that only from a server.</source>
+        <translation>%1 还不知道：它只能从服务器那里得知。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request has not reached any server, so it has had no effect.</source>
+        <translation>%1 的请求没有到达任何服务器，所以没有生效。</translation>
+    </message>
+    <message>
+        <source>No leader has proposed %1&apos;s write, so it has had no effect.</source>
+        <translation>没有 leader 提议过 %1 的这次写入，所以它没有生效。</translation>
+    </message>
+    <message>
+        <source>The read waited %3 behind %1&apos;s own %2 request, because a session&apos;s requests keep their order.</source>
+        <translation>这次读取排在 %1 自己的 %2 请求后面等了 %3，因为同一会话的请求按顺序处理。</translation>
+    </message>
+    <message>
+        <source>Write %2 was committed before %1 had applied it, and reads do not wait for that.</source>
+        <translation>写入 %2 提交时 %1 还没有应用它，而读请求不会等待。</translation>
+    </message>
+    <message>
+        <source>Write %2 has deleted %1 since then.</source>
+        <translation>此后，写入 %2 删除了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 stopped taking part in %2.</source>
+        <translation>%1 退出了 %2。</translation>
+    </message>
+    <message>
+        <source>Where did %1 get its tree when it restarted?</source>
+        <translation>%1 重启时的数据树是从哪里来的？</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s watch on %2 end?</source>
+        <translation>%1 对 %2 的监听为什么结束了？</translation>
+    </message>
+    <message>
+        <source>%2 does not read %3 again unless you tell it to.</source>
+        <translation>除非你让它再读，否则 %2 不会重新读取 %3。</translation>
     </message>
 </context>
 <context>
@@ -34314,6 +34653,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>The promise</source>
         <translation>保证</translation>
     </message>
+    <message>
+        <source>Show this as the answer</source>
+        <translation>把这一句作为答案显示</translation>
+    </message>
 </context>
 <context>
     <name>zab::AnswerWords</name>
@@ -34783,6 +35126,14 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>Why?</source>
         <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Join election %1</source>
+        <translation>参加选举 %1</translation>
+    </message>
+    <message>
+        <source>Leave election %1</source>
+        <translation>退出选举 %1</translation>
     </message>
 </context>
 <context>
@@ -36601,6 +36952,22 @@ S%1 多一次写入</translation>
         <source>Cannot write to %1: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
+    <message>
+        <source>All of experiment %1</source>
+        <translation>整个实验 %1</translation>
+    </message>
+    <message>
+        <source>The experiment starts here.</source>
+        <translation>实验从这里开始。</translation>
+    </message>
+    <message>
+        <source>All experiments</source>
+        <translation>所有实验</translation>
+    </message>
+    <message>
+        <source>The experiments that the lesson shows</source>
+        <translation>课程要演示的实验</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonEntryEditor</name>
@@ -36909,6 +37276,10 @@ S%1 多一次写入</translation>
     <message>
         <source>ZabLab will quit as soon as your file is saved.</source>
         <translation>文件保存完成后，ZabLab 将立即退出。</translation>
+    </message>
+    <message>
+        <source>This point is outside the chosen experiment. Click a row to go back.</source>
+        <translation>这个时间点不在所选的实验中。单击列表中的一行即可返回。</translation>
     </message>
 </context>
 <context>
@@ -37987,6 +38358,48 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::ResultChooser</name>
+    <message>
+        <source>There is no result here. Play until the run stops at one.</source>
+        <translation>这里没有结果。请播放，直到运行停在某个结果处。</translation>
+    </message>
+    <message>
+        <source>Result edited.</source>
+        <translation>结果已编辑。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ResultEditor</name>
+    <message>
+        <source>Edit result</source>
+        <translation>编辑结果</translation>
+    </message>
+    <message>
+        <source>Title:</source>
+        <translation>标题：</translation>
+    </message>
+    <message>
+        <source>Answer:</source>
+        <translation>答案：</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>重置</translation>
+    </message>
+    <message>
+        <source>The screen may cut off such a long answer. The handout prints all of it.</source>
+        <translation>答案太长，屏幕上可能显示不全。讲义会完整印出。</translation>
+    </message>
+    <message>
+        <source>The title and the answer can each have up to %1 characters.</source>
+        <translation>标题和答案各自最多 %1 个字符。</translation>
+    </message>
+</context>
+<context>
     <name>zab::RunActions</name>
     <message>
         <source>%1×</source>
@@ -38066,6 +38479,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Afterward: %1</source>
         <translation>之后：%1</translation>
+    </message>
+    <message>
+        <source>Your answer: %1</source>
+        <translation>你的答案：%1</translation>
     </message>
 </context>
 <context>
@@ -38984,6 +39401,25 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     <message>
         <source>range: %1</source>
         <translation>区间：%1</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TopicButtons</name>
+    <message>
+        <source>Your answer</source>
+        <translation>你的答案</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Edited</source>
+        <translation>已编辑</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>主题</translation>
     </message>
 </context>
 <context>
