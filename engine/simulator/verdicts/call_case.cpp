@@ -322,7 +322,9 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
 }
 
 CaseResult CallCase::judgeUnanswered(const CaseInput& h) const {
-    if (!m_session || !isWrite(m_request.op())) {
+    // A write whose counter has overflowed (ZOOKEEPER-1277) is logged but not applied, so it is neither kept nor lost.
+    const bool hasOverflowed = m_proposer && m_zxid.counter() == 0;
+    if (!m_session || !isWrite(m_request.op()) || hasOverflowed) {
         if (m_error == ErrorCode::Ok) return CaseResult::closed(clauseOf(Abandoned, m_client));
         return CaseResult::closed(clauseOf(m_session ? NoReply : NeverSent, m_client, m_error));
     }

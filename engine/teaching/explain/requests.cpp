@@ -163,7 +163,8 @@ Facts whyUnanswered(const Explainer& q, const Event& reply) {
         return in.kind == InputKind::Packet && in.from == c && messageType(in.message) == MessageType::ClientRequest &&
                q.linked(c, in.to);
     });
-    if (request && !write && !isInFlight) {
+    const bool wasProposed = write.zxid != Zxid();
+    if (request && !wasProposed && !isInFlight) {
         const bool hasArrived = q.trace.newest({{K::PacketDelivered}, {}, INT64_MAX, request->id},
                                                [&](const Event& e) { return e.peer == c && isRequest(e); });
         fate = fact(request, hasArrived ? NeverProposed : NeverArrived, c).attached();
