@@ -46,6 +46,7 @@ private:
     void addLeader() {
         const ServerId leader = m_reach.workingLeader;
         if (!leader || leader != m_baseline.m_leader || m_reach.leading(leader)->epoch != m_baseline.m_epoch) return;
+        if (m_baseline.m_hasLostCommit) return;  // Servers with wiped disks use the same epoch again.
         if (!isTold(leader, {KeepsQuorum, NoElection, BackInTime, TookOver, ElectedAgain, StoppedLogging}))
             m_stakes.push_back({clauseOf(StillLeads, leader), Topic::Leadership});
     }
