@@ -28,12 +28,12 @@ protected:
     }
     ActorId actor(std::size_t n) const { return get<ActorId>(n); }
     const std::string& text(std::size_t n) const { return get<std::string>(n); }
-    const ServerView& server(std::size_t n) const { return *serverIn(m_view, actor(n)); }
-    const ClientView& client(std::size_t n = 1) const { return *clientIn(m_view, actor(n)); }
+    const ServerView& server(std::size_t n) const { return must(serverIn(m_view, actor(n))); }
+    const ClientView& client(std::size_t n = 1) const { return must(clientIn(m_view, actor(n))); }
     /// Without a leader, this is a server with an empty tree, of which nothing is true.
     const ServerView& leader() const {
         static const ServerView nobody;
-        return m_lab.world().leader() ? *serverIn(m_view, m_lab.world().leader()) : nobody;
+        return m_lab.world().leader() ? must(serverIn(m_view, m_lab.world().leader())) : nobody;
     }
     bool isCut(ServerId a, ServerId b) const {
         return a != b && (m_lab.world().line(a, b).cut || m_lab.world().line(b, a).cut);
@@ -52,7 +52,7 @@ protected:
 
     /// The newest such event since `from`, by default since the action. No actor means any.
     const Event* find(K kind, ActorId who, const Is& is = {}, EventId from = kNoEvent) const {
-        for (EventId id = m_trace.size(); id-- > (from == kNoEvent ? m_from : from);) {
+        for (EventId id = m_trace.size(); id-- > std::max(m_trace.firstKept(), from == kNoEvent ? m_from : from);) {
             const Event& e = m_trace.at(id);
             if (e.kind == kind && (who == ActorId() || e.actor == who) && (!is || is(e))) return &e;
         }
@@ -81,16 +81,28 @@ protected:
                     if (const Txn& txn = *file.records[i]; is(txn) && (!found || txn.zxid > found->zxid)) found = &txn;
         return found;
     }
+    /// The safety checker knows only one history, but two leaders with a quorum each can both commit.
+    bool isCommitted(const Txn& txn) const {
+        return m_lab.checker().wasCommitted(txn.zxid, txn.digest) ||
+               (!m_lab.checker().violations().empty() && wasApplied(txn));
+    }
+    bool wasApplied(const Txn& txn) const {
+        const auto isIt = [&txn](const Event& e) {
+            return fields::Write{e}.zxid() == txn.zxid &&
+                   static_cast<std::uint64_t>(operandNamed(e, "payload")) == txn.digest;
+        };
+        return find(K::TxnApplied, {}, isIt, 0);
+    }
     bool isInHistory(Zxid zxid) const {
         return logged(
             [&](const Txn& txn) { return txn.zxid == zxid && m_lab.checker().wasCommitted(zxid, txn.digest); });
     }
     bool wasValue(const Event& reply) const {
+        if (!fromServer()(reply)) return false;
         const Txn* txn = logged([&](const Txn& t) {
-            return t.zxid <= fields::Call{reply}.zxid() && bodyOf(t).path() == text(2) &&
-                   m_lab.checker().wasCommitted(t.zxid, t.digest);
+            return t.zxid <= fields::Call{reply}.zxid() && bodyOf(t).path() == text(2) && isCommitted(t);
         });
-        return fromServer()(reply) && txn && bodyOf(*txn).data() == text(4);
+        return txn && bodyOf(*txn).data() == text(4);
     }
 
     /// Whether `good` happens before `end` if nothing more is done.
@@ -135,7 +147,7 @@ protected:
     /// A stretch of that length without a commit ends after the action.
     bool hasGap() const {
         SimTime next = m_view.now;
-        for (EventId id = m_trace.size(); id-- > 0;) {
+        for (EventId id = m_trace.size(); id-- > m_trace.firstKept();) {
             const Event& e = m_trace.at(id);
             if (next - e.time >= get<SimTime>(1)) return true;
             if (e.kind == K::Committed && id < m_from) break;
@@ -144,6 +156,11 @@ protected:
         return false;
     }
 
+    /// Whether a request or a reply has named the znode, or one under it.
+    bool wasAskedFor(const std::string& path) const {
+        const auto namesIt = [&](const Event& e) { return m_trace.text(e.text).starts_with(path); };
+        return find(K::ClientRequest, {}, namesIt, 0) || find(K::ClientReply, {}, namesIt, 0);
+    }
     bool isAlive(SessionId session) const { return leader().tree.sessionTimeout(session).has_value(); }
     bool hadSession(const std::function<bool(SessionId)>& is) const {
         return find(
@@ -181,12 +198,10 @@ protected:
             case OldSessionIsAlive:
                 return hadSession(
                     [this](SessionId one) { return (one != client().session || client().expired) && isAlive(one); });
-            case OldSessionLost:
-                return !m_lab.checker().violations().empty() &&
-                       hadSession([this](SessionId one) { return one != client().lastSession && !isAlive(one); });
             case CuratorGaveUp: return hasCuratorGivenUp();
-            case NoSessionCanExpire:
-            case ZnodeCannotChange: return count([](const ServerView& s) { return s.canCommit; }) == 0;
+            case ZnodeCannotChange:
+                return wasAskedFor(text(1)) && count([](const ServerView& s) { return s.canCommit; }) == 0;
+            case NoSessionCanExpire: return count([](const ServerView& s) { return s.canCommit; }) == 0;
             case ZnodeIsMissing: return !server(2).tree.find(text(1));
             case KeptPlace:
                 return hadSession([this](SessionId one) {
@@ -242,26 +257,23 @@ protected:
             case BecauseNamed:
                 return find(K::Decided, actor(1),
                             [](const Event& e) { return e.rule == RuleId::DesignatedWithoutElection; });
-            case BecauseTooFewSynced:
-                return find(K::Decided, {}, [](const Event& e) { return e.rule == RuleId::NewListLacksServers; });
-            case WithoutReply: return clientIn(m_view, named())->lastReply != "OK";
             case HasOneAddress: return client().hosts == std::vector{named().server()};
             case BecauseNextInLine: return hasWaitedBehind(false);
             case BecauseNoWriterAhead: return hasWaitedBehind(true);
             case OnReconnecting: return firedOnReconnection(named());
-            case AndSessionSurvived: return isAlive(client().session) && !find(K::ClientSessionExpired, actor(1));
+            case AndSessionSurvived:
+                return named() == actor(1) && isAlive(client().session) && !find(K::ClientSessionExpired, actor(1));
             case BecauseOwnSessionLives: return leader().tree.sessionTimeout(client().session).has_value();
             case BecauseSessionLives:
-                return leader().tree.find(text(1))->ephemeralOwner == clientIn(m_view, named())->session;
+                return must(leader().tree.find(text(1))).ephemeralOwner == must(clientIn(m_view, named())).session;
             case BecauseLeaderHadIt:
-                return leader().tree.find(text(1))->mzxid <=
-                       fields::Established{*find(K::LeaderEstablished, named(), {}, 0)}.lastZxid();
-            case BecausePersistent: return !leader().tree.find(text(1))->isEphemeral();
-            case BecauseEphemeral: return find(K::SessionClosed, {});
+                return must(leader().tree.find(text(1))).mzxid <=
+                       fields::Established{must(find(K::LeaderEstablished, named(), {}, 0))}.lastZxid();
+            case BecausePersistent: return !must(leader().tree.find(text(1))).isEphemeral();
             case BecauseSetAgain:
                 return find(K::Decided, named(), [](const Event& e) { return e.rule == RuleId::ClientSendsWatches; });
             case BecauseSessionEnded: return find(K::SessionClosed, {}, {}, 0);
-            case UnderOldLeader: return serverIn(m_view, named())->currentEpoch < leader().currentEpoch;
+            case UnderOldLeader: return must(serverIn(m_view, named())).currentEpoch < leader().currentEpoch;
             case ForZnode:
                 return replied(get<ErrorCode>(3), [&](const Event& e) {
                     return m_trace.text(e.text) == std::get<std::string>(tail.values.front());
@@ -279,25 +291,19 @@ protected:
             return part.state == RecipeState::Holding && leader().tree.find(part.znode);
         };
         const auto part = [this] {
-            return findBy(recipeIn(m_view, text(2))->parts, actor(1).client(), &RecipePartView::client);
+            return findBy(must(recipeIn(m_view, text(2))).parts, actor(1).client(), &RecipePartView::client);
         };
         switch (m_clause.id) {
             case ZnodeStays:
-            case ZnodeIsBack:
             case ZnodeExistsNow: return znode();
             case ValueStays:
-            case ValueIsNow:
-            case ValueWentBack: return znode() && znode()->data == text(2);
-            case ZnodeDeleted:
-            case ZnodeLost: return !znode();
-            case SessionSurvived: return isLive() && client().connected;
+            case ValueIsNow: return znode() && znode()->data == text(2);
             case HasNewSession:
                 return client().connected &&
                        find(
                            K::ClientConnected, actor(1),
                            [this](const Event& e) { return fields::Session{e}.session() != client().session; }, 0);
             case DeadClientSession: return !client().alive && isLive();
-            case SessionLost: return !isLive();
             case SessionOverUntold: return !isLive() && client().alive && !client().expired;
             case WatchSurvived:
                 return isLive() && std::ranges::count(client().watches, text(2), &ClientWatchView::path) > 0;
@@ -311,12 +317,15 @@ protected:
                     0);
             case KeptTurn: return part() && holds(*part());
             case NobodyHolds:
-                return !recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds);
+                return wasAskedFor(text(1)) &&
+                       (!recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds));
             case ZnodeIsGone:
-            case HasLostTurn: return !leader().tree.find(part()->znode);
-            case BackWithoutTurn: return client().connected && !client().frozen && !leader().tree.find(part()->znode);
-            case GaveUpTurn: return part()->state == RecipeState::Lost && hasCuratorGivenUp();
-            case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
+            case HasLostTurn: return !leader().tree.find(must(part()).znode);
+            case BackWithoutTurn:
+                return client().connected && !client().frozen && !leader().tree.find(must(part()).znode);
+            case GaveUpTurn: return must(part()).state == RecipeState::Lost && hasCuratorGivenUp();
+            case LineIsStuck:
+                return wasAskedFor(text(1)) && count([this](const ServerView& s) { return leads(s); }) == 0;
             case LockTwoHolders:
             case JobTwoHolders:
                 return find(K::RecipeAcquired, actor(1), {}, 0) && find(K::RecipeAcquired, actor(2), {}, 0);
@@ -334,11 +343,6 @@ protected:
             case LeftInDoubt:
                 return replied(ErrorCode::ConnectionLoss,
                                [this](const Event& e) { return atPath()(e) && isWrite(fields::Call{e}.op()); });
-            case SyncAskedNobody:
-                return replied(ErrorCode::Ok, [](const Event& e) { return fields::Call{e}.op() == OpCode::Sync; });
-            case TooLarge:
-                return find(K::Decided, actor(2),
-                            [this](const Event& e) { return e.rule == RuleId::RequestTooLarge && e.peer == actor(1); });
             case DeadClientZnode: return !client().alive && leader().tree.find(text(2));
             case StoppedLogging: return find(K::DiskFull, actor(1), {}, 0);
             case HeardNothing:
@@ -379,15 +383,22 @@ protected:
         }
     }
 
-    /// Writes are slower only if no quorum has usual disks and links.
+    /// Writes are slower only if no quorum has usual disks and links, and by no more than the slowest of those takes.
     bool isAsSlowAsSaid() const {
-        const int quick = count([this](const ServerView& s) {
-            const bool isNear = s.id == leader().id || m_lab.world().line(leader().id, s.id).latency < kSlow;
+        if (!leader().id) return false;
+        if (m_clause.id == Faster) {
+            Lab before = m_lab;
+            before.seek(m_lab.stepOf(m_from) - 1);
+            return leads(leader()) && get<SimTime>(1) <= longestCommitIn(before.world(), before.view());
+        }
+        const SimTime slow = m_clause.id == NoSlower ? kSlow : std::min(kSlow, get<SimTime>(1));
+        const int quick = count([&](const ServerView& s) {
+            const bool isNear = s.id == leader().id || m_lab.world().line(leader().id, s.id).latency < slow;
             return s.votes() && s.serving && !isCut(s.id, leader().id) && s.life == ServerLife::Up && isNear &&
-                   s.fsyncLatency + m_lab.world().host(s.id).dataLogDir.jitter < kSlow;
+                   s.fsyncLatency + m_lab.world().host(s.id).dataLogDir.jitter < slow;
         });
-        if (m_clause.id == Faster) return leads(leader());
-        return (quick >= leader().needed) == (m_clause.id == NoSlower);
+        if (m_clause.id == NoSlower) return quick >= leader().needed;
+        return quick < leader().needed && get<SimTime>(1) <= longestCommitIn(m_lab.world(), m_view);
     }
 
     static constexpr SimTime kSlow = msec(50);

@@ -10,6 +10,7 @@ namespace zab::tests {
 class ClauseCheck : ChangeCheck {
 public:
     using ChangeCheck::ChangeCheck;
+    using ChangeCheck::isTailTrue;
 
     /// A result may tell of any action of its experiment, so the clause has to fit one of them.
     static bool isTrueInExperiment(const Lab& lab, const Clause& clause, EventId oldestAction = INT64_MAX) {
@@ -50,8 +51,9 @@ private:
             case NotMembers: return each([](const ServerView& s) { return !s.member; });
             case ReconfigNeedsQuorum: return count([](const ServerView& s) { return s.canCommit; }) == 0;
             case StartedAtOnce: {
-                const SimTime time = find(K::ServerStarted, actor(2), {}, 0)->time;
-                return each([&](const ServerView& s) { return find(K::ServerStarted, s.id, {}, 0)->time == time; });
+                const SimTime time = must(find(K::ServerStarted, actor(2), {}, 0)).time;
+                return each(
+                    [&](const ServerView& s) { return must(find(K::ServerStarted, s.id, {}, 0)).time == time; });
             }
             default: return {};
         }
@@ -167,6 +169,19 @@ private:
                    sent.id);
     }
 
+    bool isCommitAsSaid(const Event& commit) const {
+        const auto hasAcked = [&](const ServerView& s) {
+            // A standalone server counts no ACKs.
+            if (m_view.servers.size() == 1)
+                return get<ServerSet>(2).has(s.id) && find(K::LogAppended, s.id, about(get<Zxid>(1)));
+            return get<ServerSet>(2).has(s.id) && find(K::AckCounted, commit.actor, [&](const Event& e) {
+                       return e.id < commit.id && e.peer == s.id && about(get<Zxid>(1))(e);
+                   });
+        };
+        const int acks = get<ServerSet>(2).count();
+        return about(get<Zxid>(1))(commit) && fields::Acks{{commit}}.count() == acks && count(hasAcked) == acks;
+    }
+
     bool ofWriteOrObstacle() const {
         const auto committed = [this] { return find(K::Committed, {}, about(get<Zxid>(1))); };
         const auto succeeded = [this](ActorId who) {
@@ -180,11 +195,8 @@ private:
                        p.needed == get<int>(3);
             });
         };
-        const auto hasAcked = [this](const ServerView& s) {
-            return get<ServerSet>(2).has(s.id) && find(K::LogAppended, s.id, about(get<Zxid>(1)));
-        };
         switch (m_clause.id) {
-            case CommittedBy: return committed() && fields::Acks{{*committed()}}.count() == count(hasAcked);
+            case CommittedBy: return find(K::Committed, {}, [this](const Event& e) { return isCommitAsSaid(e); });
             case CommittedUntold:
                 return committed() && !find(K::ClientReply, actor(2), [this](const Event& e) {
                            return isWrite(fields::Call{e}.op()) && fields::Call{e}.zxid() == get<Zxid>(1);
@@ -194,11 +206,11 @@ private:
             case SurvivedCommitted: return committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
             case LostInHandover:
             case Lost: return succeeded(actor(2)) && !isInHistory(get<Zxid>(1));
-            case Undecided: return !committed() && !succeeded({});
+            case Undecided: return find(K::ProposalMade, {}, about(get<Zxid>(1)), 0) && !committed() && !succeeded({});
             case FailedUntold:
-                return find(K::Decided, {}, [](const Event& e) {
-                    return e.rule == RuleId::RequestFails || e.rule == RuleId::SessionMovedRefused;
-                });
+                return find(K::ClientRequest, actor(1)) && find(K::Decided, {}, [](const Event& e) {
+                           return e.rule == RuleId::RequestFails || e.rule == RuleId::SessionMovedRefused;
+                       });
             case NotProposed: return find(K::PacketSent, actor(1), [this](const Event& e) { return isUnproposed(e); });
             case LacksAcks:
                 return count(hasTally) > 0 &&
@@ -229,8 +241,8 @@ private:
         return logged([&](const Txn& txn) {
             const auto* close = bodyOf(txn).as<ops::CloseSessionTxn>();
             const auto isIt = [&](const Event& e) { return fields::Session{e}.session() == txn.session; };
-            return close && deleted(close->paths) && find(K::ClientConnected, actor(1), isIt, 0) &&
-                   isInHistory(txn.zxid) && (byExpiry ? find(K::SessionExpired, {}, isIt, 0) != nullptr : txn.xid != 0);
+            return close && deleted(close->paths) && find(K::ClientConnected, actor(1), isIt, 0) && isCommitted(txn) &&
+                   (byExpiry ? find(K::SessionExpired, {}, isIt, 0) != nullptr : txn.xid != 0);
         });
     }
 
@@ -258,9 +270,13 @@ private:
                 });
             case Closed: return ended(false, areSoMany);
             case SessionGone:
-                return ended(true, [](const auto&) { return true; }) || ended(false, [](const auto&) { return true; });
+                return ended(true, [](const auto&) { return true; }) ||
+                       ended(false, [](const auto&) { return true; }) ||
+                       (find(K::DiskWiped, {}, {}, 0) &&
+                        LossCheck(m_lab, m_view, {SessionLost, m_clause.values}).isTrue() == true);
             case CannotExpire:
-                return !comes([](const Event& e) { return e.kind == K::SessionClosed; },
+                return client().lastSession &&
+                       !comes([](const Event& e) { return e.kind == K::SessionClosed; },
                               [](const Event& e) { return e.kind == K::LeaderEstablished; }, sec(9));
             default: return false;
         }
@@ -280,7 +296,7 @@ private:
             case Elected:
             case PassedBarrier:
             case TakesPart: return is(RecipeState::Holding);
-            case WaitsBehind: return is(RecipeState::Waiting) && part()->waitsFor == actor(3).client();
+            case WaitsBehind: return is(RecipeState::Waiting) && must(part()).waitsFor == actor(3).client();
             case WaitsAtBarrier:
             case WaitsForElement:
             case WaitsForItself:
@@ -290,7 +306,7 @@ private:
             case LostPlace: return is(RecipeState::Lost);
             case PassedOn: return find(K::RecipeAcquired, actor(1), atPath(), 0);
             case StillBelieves:
-                return is(RecipeState::Holding) && (!m_lab.world().leader() || !leader().tree.find(part()->znode));
+                return is(RecipeState::Holding) && (!m_lab.world().leader() || !leader().tree.find(must(part()).znode));
             case TokenAccepted: return findBy(m_view.recipes, get<Zxid>(2), &RecipeView::highestToken);
             case TokenRejected:
                 return get<Zxid>(2) < get<Zxid>(3) && findBy(m_view.recipes, get<Zxid>(3), &RecipeView::highestToken);
@@ -321,10 +337,11 @@ private:
             case ElectedAgain: return won && leads(server(1)) && ledBefore(actor(1));
             case StoppedInSlowMotion:
             case StoppedLongInSlowMotion:
+                if (!m_view.traffic.first) return false;
+                [[fallthrough]];
             case StoppedSafely:
                 return hasGap() && !find(K::Committed, {}, isMissing, std::max<EventId>(0, m_from - 2000));
             case Stopped: return hasGap();
-            case LostCommitted: return !m_lab.checker().violations().empty();
             case KeepsQuorum: {
                 // A follower with a full disk synchronizes again and again, so it may or may not be counted.
                 const int following = votersBeside(server(1), true);
@@ -345,7 +362,9 @@ private:
                        }) == 0 &&
                        get<int>(1) < get<int>(2) && staysLeaderless();
             case WinnerCutOff: return votersBeside(server(1), false) < server(1).needed && staysLeaderless();
-            case StillNoLeader: return count([this](const ServerView& s) { return leads(s); }) == 0;
+            case StillNoLeader:
+                return get<SimTime>(1) <= m_view.now - must(m_trace.find(m_from)).time &&
+                       count([this](const ServerView& s) { return leads(s); }) == 0;
             default: return false;
         }
     }
@@ -379,7 +398,8 @@ private:
             case RejoinedBySnap: return joinedBy(MessageType::Snap);
             case Discarded:
                 return !find(K::Committed, {}, about(get<Zxid>(3)), 0) && each([&](const ServerView& s) {
-                    return follows(s) && find(K::LogAppended, s.id, about(get<Zxid>(3)), 0);
+                    return follows(s) && (find(K::LogAppended, s.id, about(get<Zxid>(3)), 0) ||
+                                          find(K::TxnReplayed, s.id, about(get<Zxid>(3)), 0));
                 });
             case Fsync: return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); });
             case FullUnnoticed: return isFull(server(1));

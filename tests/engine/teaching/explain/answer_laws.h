@@ -14,10 +14,6 @@ class AnswerLaws : RunFacts {
 public:
     AnswerLaws(const Lab& lab, const ClusterView& view, const Clause& clause) : RunFacts(lab, view, clause) {}
 
-    static bool covers(ClauseId tail) {
-        return tail == NotCommittedYet || tail == NotCommittedEver || tail == BeforeElection || tail == CausedElection;
-    }
-
     /// A sentence about a leader's decision says "committed" exactly if the write behind that decision is not.
     bool tellsDecisionFromEffect(const Fact& fact) const {
         const Event* e = m_trace.find(fact.event);
@@ -33,8 +29,10 @@ public:
         static const std::set faults{Acted,           Crashed,       WereFrozen,     WereCut,
                                      WerePartitioned, ClientCrashed, ClientWasFrozen};
         if (!isPremiseTrue()) return "a false premise";
+        if (mixesWrites(answer)) return "two writes under one zxid";
         const auto [first, last] = timeInQuestion();
         for (const Fact& fact : answer.facts) {
+            if (!namesOwnWrite(fact)) return "another client's write";
             if (!faults.contains(fact.clause.id)) continue;
             if (fact.event < first || fact.event > last) return "a fault outside the time in question";
             if (m_clause.id == WhyLeads && !wholeEnglishOf(fact.clause).contains("election"))
@@ -46,8 +44,23 @@ public:
 private:
     using enum ClauseId;
 
-    bool isCommitted(const Event& proposed) const {
-        return m_lab.checker().wasCommitted(fields::Write{proposed}.zxid(), fields::Proposal{{proposed}}.payload());
+    /// The reasons for a reply may name a rival's write, but these sentences are about the client's own.
+    bool namesOwnWrite(const Fact& fact) const {
+        static const std::set fates{CommittedUntold, NeverCommitted, Undecided};
+        const bool isOwn = m_clause.id == WhySucceeded || m_clause.id == WhyLate ||
+                           (m_clause.id == WhyError && fates.contains(fact.clause.id));
+        if (!isOwn) return true;
+        if (fact.clause.id == WriteIs && std::get<ActorId>(fact.clause.values.at(1)) != actor(1)) return false;
+        const Event* proposed = proposalOf(m_trace.find(fact.event));
+        return !proposed || hasHad(actor(1), fields::Proposal{{*proposed}}.session());
+    }
+
+    bool mixesWrites(const Answer& answer) const {
+        std::map<Zxid, const Event*> proposals;
+        return std::ranges::any_of(answer.facts, [&](const Fact& fact) {
+            const Event* proposed = proposalOf(m_trace.find(fact.event));
+            return proposed && proposals.emplace(fields::Write{*proposed}.zxid(), proposed).first->second != proposed;
+        });
     }
 
     bool isPremiseTrue() const {
@@ -58,7 +71,8 @@ private:
         const SessionId session = client().lastSession;
         const bool isClosed =
             find(K::SessionClosed, {}, [session](const Event& e) { return fields::Session{e}.session() == session; });
-        return m_clause.id == WhyConnected ? !isClosed : isClosed || !leader->tree.sessionTimeout(session);
+        const bool isKnown = leader->tree.sessionTimeout(session).has_value();
+        return m_clause.id == WhyConnected ? !isClosed || isKnown : isClosed || !isKnown;
     }
 
     std::pair<EventId, EventId> timeInQuestion() const {

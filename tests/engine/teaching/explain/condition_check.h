@@ -2,7 +2,8 @@
 // Checks the clauses about settings and standing conditions, which results and reasons share, and the tails of reasons.
 #pragma once
 
-#include "tests/engine/teaching/explain/run_facts.h"
+#include "tests/engine/teaching/explain/error_check.h"
+#include "tests/engine/teaching/explain/loss_check.h"
 
 namespace zab::tests {
 
@@ -16,7 +17,8 @@ public:
         for (const auto check : {&ConditionCheck::ofSettings, &ConditionCheck::ofStates, &ConditionCheck::ofRequests,
                                  &ConditionCheck::ofLosses})
             if (const std::optional<bool> result = (this->*check)()) return result;
-        return {};
+        if (const std::optional<bool> result = LossCheck(m_lab, m_view, m_clause).isTrue()) return result;
+        return ErrorCheck(m_lab, m_view, m_clause, {}).isTrue();
     }
 
     std::optional<bool> isTailTrue(const Clause& tail) const {
@@ -28,23 +30,33 @@ public:
         switch (tail.id) {
             case SinceRestarted: return own.each([](const ServerView& s) { return isRunning(s); });
             case PlusJitter:
+                if (m_clause.id == LinksAreSlow)
+                    return eachLink([&own](const Line& line) { return line.jitter == own.get<SimTime>(1); });
                 return each(
                     [&](const ServerView& s) { return m_world.host(s.id).dataLogDir.jitter == own.get<SimTime>(1); });
             case ButOwnClientsWait: return own.each(isDistant);
             case BecauseOwnLink: return m_world.line(own.server(1).id, own.server(2).id).latency > normal.latency;
             case BecauseQuorumLinks: return count(isDistant) > 0;
             case BecauseSlowProcessor: return own.timeOf(Processor::Prepare).us + own.timeOf(Processor::Final).us > 0;
+            case BecauseTooFewSynced:
+                return find(K::Decided, {}, [&own](const Event& e) {
+                    return e.rule == RuleId::NewListLacksServers && operandNamed(e, "synced") == own.number(1) &&
+                           operandNamed(e, "needed") == own.number(2);
+                });
+            case WithoutReply: {
+                const auto isReconfig = [](const Event& e) { return fields::Call{e}.op() == OpCode::Reconfig; };
+                const Event* reply = find(K::ClientReply, own.actor(1), isReconfig);
+                const EventId request = must(find(K::ClientRequest, own.actor(1), isReconfig)).id;
+                return !reply || reply->id < request || fields::Call{*reply}.error() != ErrorCode::Ok;
+            }
             case BecauseDelayed: return m_world.clientFaults().delays.contains(client().id);
             case UnlessReplaced: return m_world.host(own.server(1).id).clock.percent < 100;
-            case CausedLooking: return find(K::RoundStarted, own.actor(1));
             case ReadOnlyIsOff: return !m_world.config().readOnlyMode;
-            case BecauseDiskForgot: return !m_lab.checker().violations().empty();
-            case BecauseCleanedUp: return decided(RuleId::TtlIsOver) || decided(RuleId::ContainerIsEmpty);
             case AndList: return gotFrom(Registry::Eureka, LookupOutcome::Fresh);
             case AndOldList: return gotFrom(Registry::Eureka, LookupOutcome::Stale);
             case AndNoList: return gotFrom(Registry::Eureka, LookupOutcome::Refused);
-            case AndUnsureList: return !gotFrom(Registry::Eureka, LookupOutcome::Refused);
-            default: return {};
+            case AndUnsureList: return gotFrom(Registry::Eureka, LookupOutcome::Stale);
+            default: return LossCheck(m_lab, m_view, m_clause).isTailTrue(tail);
         }
     }
 
@@ -82,6 +94,12 @@ private:
         return find(K::ClientReply, {}, [error](const Event& e) { return fields::Call{e}.error() == error; });
     }
 
+    bool isSyncOfDeposedLeader(const Event& sent) const {
+        if (sent.peer != actor(1) || fields::Call{sent}.op() != OpCode::Sync) return false;
+        const Event& term = must(find(K::LeaderEstablished, {}, {}, sent.id));
+        return fields::Established{term}.epoch() > fields::Call{sent}.zxid().epoch();
+    }
+
     std::optional<bool> ofSettings() const {
         const NetworkConfig& normal = m_lab.scenario().network;
         switch (m_clause.id) {
@@ -112,6 +130,7 @@ private:
                     [this](const ServerView& s) { return m_world.host(s.id).dataDir.fsync == get<SimTime>(2); });
             case ClockIsNormal:
             case ClockRuns: return m_world.host(server(1).id).clock.percent == number(2);
+            case CleanUpIsPeriodic: return m_world.config().containerCheckInterval == get<SimTime>(1);
             case FaultIsArmed: return !m_world.clientFaults().armed.empty();
             case FilesDeleted: return m_world.host(server(1).id).server.replica().disk().log.empty();
             default: return {};
@@ -137,9 +156,14 @@ private:
             case OrphanIsFirst:
             case HasOrphan:
                 return hasZnode() && hasReplied(ErrorCode::ConnectionLoss) &&
-                       library().recipes().find(text(2))->state == RecipeState::Waiting;
+                       must(library().recipes().find(text(2))).state == RecipeState::Waiting;
             case JoinedAgain: return hasZnode();
-            case BothHold: return !m_lab.checker().violations().empty();
+            case BothHold:
+                return actor(1) != actor(2) &&
+                       std::ranges::count_if(must(recipeIn(m_view, text(3))).parts, [this](const RecipePartView& part) {
+                           return (part.client == actor(1) || part.client == actor(2)) &&
+                                  part.state == RecipeState::Holding;
+                       }) == 2;
             case FrozenButAlive: return client().frozen && hasSession();
             case CutButAlive:
                 return hasSession() && count([&](const ServerView& s) { return isWorkingLeader(s) && isNear(s); }) == 0;
@@ -154,13 +178,13 @@ private:
             case VotesAwaitResend:
                 return std::ranges::none_of(m_view.packets, [this](const PacketView& p) {
                     return p.type == MessageType::Notification && !isCut(p.from, p.to) &&
-                           isUp(*serverIn(m_view, p.to)) && isUp(*serverIn(m_view, p.from));
+                           isUp(must(serverIn(m_view, p.to))) && isUp(must(serverIn(m_view, p.from)));
                 });
             case HoldsUntilExpiry: return (client().frozen || !client().alive) && hasZnode();
-            case BarrierBroke: return hasZnode() && library().recipes().find(text(2))->state == RecipeState::Lost;
+            case BarrierBroke: return hasZnode() && must(library().recipes().find(text(2))).state == RecipeState::Lost;
             case LeadsAgain:
                 return hasZnode() && find(K::RecipeUnsure, actor(1)) &&
-                       library().recipes().find(text(2))->state == RecipeState::Holding;
+                       must(library().recipes().find(text(2))).state == RecipeState::Holding;
             default: return {};
         }
     }
@@ -182,15 +206,25 @@ private:
             case GotList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Fresh);
             case GotOldList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Stale);
             case GotNoList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Refused);
-            case TrafficStopped: return !m_view.traffic.isOn;
-            case RestartedAfterRemoval: return find(K::ServerStarted, actor(1)) && m_world.config().reconfigEnabled;
+            case TrafficStopped:
+                return !m_view.traffic.isOn && number(2) == Traffic::kClients &&
+                       number(1) <= std::ranges::count_if(m_view.clients, &ClientView::closes);
+            case TrafficResumed:
+                return m_view.traffic.isOn && find(K::Command, {}, [this](const Event& e) {
+                           const auto* traffic = std::get_if<SetTraffic>(m_trace.command(e));
+                           return traffic && !traffic->isOn;
+                       });
+            case RestartedAfterRemoval:
+                return m_world.config().reconfigEnabled &&
+                       find(K::Decided, {}, byRule(RuleId::ListInForce), must(find(K::ServerStarted, actor(1))).id) &&
+                       find(K::ServerCrashed, actor(1));
             case LeftLine: return find(K::RecipeWaits, actor(1), isAtPath) && find(K::RecipeEnded, actor(1), isAtPath);
             case Offered: return decided(RuleId::QueueOffered, actor(1));
             case TookElement: return decided(RuleId::QueueTaken, actor(1));
             case MissedElement: return decided(RuleId::QueueNobodyKnowsWho, actor(1));
             case WatchRestored: return decided(RuleId::ClientSendsWatches, actor(1));
             case NotifiedFirst:
-                return find(K::ClientWatchEvent, actor(1), isAtPath, find(K::ClientReply, actor(1))->id);
+                return find(K::ClientWatchEvent, actor(1), isAtPath, must(find(K::ClientReply, actor(1))).id);
             case HadOneAddress:
                 return find(K::Command, {}, [this](const Event& e) {
                     const auto* connect = std::get_if<ConnectClient>(m_trace.command(e));
@@ -202,13 +236,15 @@ private:
                            return fields::Call{e}.op() == OpCode::Multi && fields::Call{e}.error() != ErrorCode::Ok &&
                                   m_trace.text(e.text) == text(4);
                        });
-            case NeedsPermission: return hasReplied(ErrorCode::NoAuth);
             case HasNoCredentials: return library().auth().empty();
             case AclIs:
                 return count([this](const ServerView& s) {
                            return s.tree.find(text(1)) && aclText(s.tree.find(text(1))->acl) == text(2);
                        }) > 0;
-            case VersionWas: return hasReplied(ErrorCode::BadVersion) && number(2) != number(3);
+            case VersionWas:
+                return number(2) != number(3) && find(K::ClientReply, actor(1), [](const Event& e) {
+                           return fields::Call{e}.error() == ErrorCode::BadVersion;
+                       });
             default: return {};
         }
     }
@@ -216,20 +252,22 @@ private:
     std::optional<bool> ofLosses() const {
         const auto isAtPath = [this](const Event& e) { return m_trace.text(e.text) == text(2); };
         switch (m_clause.id) {
+            case TooLarge:
+                return find(K::Decided, actor(2),
+                            [this](const Event& e) { return e.rule == RuleId::RequestTooLarge && e.peer == actor(1); });
+            case SyncAskedNobody:
+                return find(K::ReplySent, {}, [this](const Event& e) { return isSyncOfDeposedLeader(e); });
+            case CutOffReadOnly:
+                return m_world.config().readOnlyMode &&
+                       each([this](const ServerView& s) { return isCut(s.id, actor(2)) && !s.serving; });
             case NotificationLost:
                 return find(
                     K::WatchFired, {}, [&](const Event& e) { return e.peer == actor(1) && isAtPath(e); },
-                    find(K::ClientConnected, actor(1))->id);
+                    must(find(K::ClientConnected, actor(1))).id);
             case CreatedUntold:
                 return find(K::ClientReply, actor(1), [&](const Event& e) {
                     return isAtPath(e) && fields::Call{e}.error() == ErrorCode::ConnectionLoss;
                 });
-            case MembershipIsInvalid:
-                return find(K::ClientReply, {}, [](const Event& e) {
-                    return fields::Call{e}.op() == OpCode::Reconfig &&
-                           fields::Call{e}.error() == ErrorCode::BadArguments;
-                });
-            case ReconfigIsOff: return !m_world.config().reconfigEnabled;
             case VersionOvertaken: {
                 const Event* write =
                     find(K::ProposalMade, {}, [this](const Event& e) { return fields::Write{e}.zxid() == zxid(4); });
@@ -239,7 +277,6 @@ private:
                 return write && find(K::ClientConnected, actor(3), isOfWriter) && number(2) != number(5) &&
                        hasReplied(ErrorCode::BadVersion);
             }
-            case ErrorInjected: return find(K::FaultInjected, {}) && hasReplied(get<ErrorCode>(1));
             case PersistentWatchMissed: {
                 const Event *left = find(K::ClientDisconnected, actor(1)),
                             *heard = find(K::ClientWatchEvent, actor(1), isAtPath);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks a fact about writes, znodes, clients and recipes.
+// Checks a fact about writes, znodes and clients.
 #pragma once
 
 #include "engine/teaching/explain/explanation.h"
@@ -20,9 +20,8 @@ protected:
     std::optional<bool> ofData() const {
         for (const auto check : {&DataFactCheck::ofRules, &DataFactCheck::ofOpenWrites, &DataFactCheck::ofPastWrites,
                                  &DataFactCheck::ofZnodes, &DataFactCheck::ofSurprises, &DataFactCheck::ofWatches,
-                                 &DataFactCheck::ofConnections, &DataFactCheck::ofSessions, &DataFactCheck::ofRequests,
-                                 &DataFactCheck::ofRecipes})
-            if (const std::optional<bool> result = (this->*check)()) return result;
+                                 &DataFactCheck::ofConnections, &DataFactCheck::ofSessions, &DataFactCheck::ofRequests})
+            if (const std::optional<bool> result = (this->*check)()) return *result && isWordingTrue();
         return {};
     }
     bool is(K kind, ActorId who = {}) const {
@@ -48,16 +47,17 @@ private:
                 if (file.records[i]->zxid == zxid) return file.records[i].get();
         return nullptr;
     }
+    /// Returns the proposal that the fact cites, if that has this zxid.
+    const Event* citedProposal(Zxid zxid) const {
+        const Event* proposed = proposalOf(m_event);
+        return proposed && about(zxid)(*proposed) ? proposed : nullptr;
+    }
     const Txn* txnOf(Zxid zxid) const {
-        for (const ServerView& s : m_view.servers) {
-            if (const Txn* txn = loggedAt(s.id, zxid)) return txn;
-            if (const auto* role = std::get_if<Leading>(&m_lab.world().host(s.id).server.replica().role()))
-                for (const Outstanding& o : role->outstanding)
-                    if (o.txn->zxid == zxid) return o.txn.get();
-        }
-        return nullptr;
+        const Event* proposed = citedProposal(zxid);
+        return proposed ? RunFacts::txnOf(*proposed) : findTxn(zxid);
     }
     bool isCommitted(Zxid zxid) const {
+        if (const Event* proposed = citedProposal(zxid)) return RunFacts::isCommitted(*proposed);
         const Txn* txn = txnOf(zxid);
         return find(K::Committed, {}, about(zxid)) || (txn && m_lab.checker().wasCommitted(zxid, txn->digest));
     }
@@ -75,19 +75,10 @@ private:
         const Txn* txn = txnOf(zxid);
         return !txn || (isCommitted(zxid) && touches(bodyOf(*txn), path));
     }
-    bool hasHad(ActorId c, SessionId session) const {
-        const auto isIt = [&](const Event& e) { return e.peer == c && fields::Session{e}.session() == session; };
-        const auto hasIt = [&](const ConnectionView& one) { return one.client == c && one.session == session; };
-        return find(K::SessionOpened, {}, isIt) ||
-               count([&](const ServerView& s) { return std::ranges::any_of(s.connections, hasIt); }) > 0 ||
-               std::ranges::any_of(m_view.servers, [&](const ServerView& s) {
-                   return m_lab.world().host(s.id).server.sessionOf(c.client()) == session;
-               });
-    }
     bool isWriteOf(ActorId c, const std::function<bool(const TxnBody&)>& fits) const {
         const Txn* txn = txnOf(zxid(1));
         return txn ? hasHad(c, txn->session) && fits(bodyOf(*txn))
-                   : is(K::ProposalMade) && hasHad(c, fields::Proposal{{*m_event}}.session());
+                   : hasHad(c, fields::Proposal{{must(citedProposal(zxid(1)))}}.session());
     }
     const ProposalView* proposal(Zxid zxid) const {
         for (const ServerView& s : m_view.servers)
@@ -109,12 +100,47 @@ private:
         return count([this](const ServerView& s) { return isWorkingLeader(s); });
     }
 
-    /// These state a rule of ZooKeeper, and nothing about the run.
+    /// Another wording says all that the usual one does, and this besides.
+    bool isWordingTrue() const {
+        switch (m_clause.id) {
+            case DeletedSince:
+                return !isCreate(bodyOf(must(txnOf(zxid(2)))).op()) &&
+                       bodyOf(must(txnOf(zxid(2)))).op() != OpCode::SetData;
+            case OnlyOnList:
+            case TriesAgain: return client().hosts == std::vector{server(2).id};
+            case ResumedSession: return must(find(K::ClientConnected, actor(1), {}, must(m_event).id)).peer == actor(2);
+            case WriteClosesOld:
+                return fields::Proposal{{must(citedProposal(zxid(1)))}}.session() != client(2).lastSession;
+            case WriteWouldClose: return !isCommitted(zxid(1));
+            case WatchFiredBelow:
+                return find(K::ClientRequest, actor(1), [this](const Event& e) {
+                    return fields::Call{e}.op() == OpCode::AddWatch &&
+                           parentPath(text(2)).starts_with(m_trace.text(e.text));
+                });
+            default: return true;
+        }
+    }
+
+    /// These state a rule of ZooKeeper, which must apply to the run.
     std::optional<bool> ofRules() const {
-        constexpr std::array kRules{AdoptsHistory,  AnyServerWillDo,   StaysUntilSilent,  MakesNoParents,
-                                    StartThemFirst, KeepsChildren,     EphemeralIsLeaf,   OnlyExistsWatches,
-                                    OutcomeUnknown, ListedUntilExpiry, EurekaHasNoLeader, CheckedByLeader};
-        return std::ranges::count(kRules, m_clause.id) > 0 ? std::optional(true) : std::nullopt;
+        switch (m_clause.id) {
+            case AdoptsHistory:
+                return find(K::LeaderEstablished, {},
+                            [](const Event& e) { return fields::Established{e}.lastZxid().counter() > 0; });
+            case AnyServerWillDo: return find(K::ClientConnected, {});
+            case StaysUntilSilent: return std::ranges::any_of(m_view.clients, &ClientView::connected);
+            case ListedUntilExpiry:
+                return find(K::LookupJudged, {}, [this](const Event& e) {
+                    return e.rule == RuleId::LookupStale && fields::StaleList{e}.gone() > 0 &&
+                           find(K::ServiceEnded, {}, {}, e.id);
+                });
+            case EurekaHasNoLeader: return m_view.cap.eureka;
+            case CheckedByLeader: {
+                const Txn* txn = RunFacts::txnOf(must(proposalOf(m_event)));
+                return !txn || bodyOf(*txn).error() != ErrorCode::Ok;
+            }
+            default: return {};
+        }
     }
 
     std::optional<bool> ofOpenWrites() const {
@@ -130,7 +156,7 @@ private:
             }
             case HasNoAcks: return proposal(zxid(1)) && proposal(zxid(1))->acks.empty();
             case WaitsForOlder:
-                return proposal(zxid(2)) && std::ssize(proposal(zxid(1))->acks) >= proposal(zxid(1))->needed;
+                return proposal(zxid(2)) && std::ssize(must(proposal(zxid(1))).acks) >= must(proposal(zxid(1))).needed;
             case BehindWrite: return proposal(zxid(2)) != nullptr;
             case NotFollowing:
                 return each([this](const ServerView& s) {
@@ -164,13 +190,18 @@ private:
 
     std::optional<bool> ofPastWrites() const {
         const auto hasAcked = [this](const ServerView& s) {
-            return find(K::AckCounted, m_event->actor, [&](const Event& e) {
-                       return e.peer == s.id && about(fields::Write{*m_event}.zxid())(e);
-                   }) != nullptr;
+            const EventId proposed = must(proposalOf(m_event)).id;
+            return find(
+                       K::AckCounted, m_event->actor,
+                       [&](const Event& e) {
+                           return e.peer == s.id && e.id > proposed && about(fields::Write{*m_event}.zxid())(e);
+                       },
+                       m_event->id) != nullptr;
         };
         const auto isOp = [](OpCode op) { return [op](const TxnBody& body) { return body.op() == op; }; };
         const auto isLaterTerm = [this] {
-            return is(K::LeaderEstablished, actor(2)) && fields::Established{*m_event}.epoch() > zxid(1).epoch();
+            return is(K::LeaderEstablished, actor(2)) && (fields::Established{*m_event}.epoch() > zxid(1).epoch() ||
+                                                          find(K::ProposalMade, {}, about(zxid(1)), m_event->id));
         };
         switch (m_clause.id) {
             case WriteIs:
@@ -178,6 +209,8 @@ private:
                     return opName(body.op()) == text(3) && body.path() == text(4);
                 });
             case WriteOpens: return isWriteOf(actor(2), isOp(OpCode::CreateSession));
+            case WriteClosesOld:
+            case WriteWouldClose:
             case WriteCloses: return isWriteOf(actor(2), isOp(OpCode::CloseSession));
             case WriteFails:
                 return isWriteOf(actor(2), [this](const TxnBody& body) { return body.error() == get<ErrorCode>(3); });
@@ -190,7 +223,6 @@ private:
             case Survived: return isLaterTerm() && isCommitted(zxid(1));
             case LostInHandover:
             case Lost: return isLaterTerm() && (!isCommitted(zxid(1)) || !m_lab.checker().violations().empty());
-            case LostCommitted: return is(K::Committed) && !m_lab.checker().violations().empty();
             case NeverCommitted: return is(K::ProposalMade, actor(2)) && !find(K::Committed, actor(2), about(zxid(1)));
             case CommittedUntold:
                 return isCommitted(zxid(1)) && isWriteOf(actor(2), [](const TxnBody&) { return true; });
@@ -201,7 +233,7 @@ private:
     std::optional<bool> ofZnodes() const {
         switch (m_clause.id) {
             case BuiltIn: return text(1) == "/" || text(1).starts_with("/zookeeper");
-            case LastApplied: return server(1).tree.find(text(2))->mzxid == zxid(3);
+            case LastApplied: return must(server(1).tree.find(text(2))).mzxid == zxid(3);
             case LoadedUncommitted: return !isCommitted(zxid(2)) && server(1).lastProcessed >= zxid(2);
             case LacksWrite:
                 return m_lab.world().host(actor(1).server()).server.applied() < zxid(3) && hasChanged(zxid(3), text(2));
@@ -215,7 +247,7 @@ private:
                 return anyZnode(text(1), [this](const Znode& z) {
                     return z.ephemeralOwner != client(2).lastSession && hasHad(actor(2), z.ephemeralOwner);
                 });
-            case DeletedBy: return hasChanged(zxid(2), text(1)) && !isCreate(bodyOf(*txnOf(zxid(2))).op());
+            case DeletedBy: return hasChanged(zxid(2), text(1)) && !isCreate(bodyOf(must(txnOf(zxid(2)))).op());
             case NeverCreated:
                 return !find(K::Committed, {}, [this](const Event& e) {
                     const Txn* txn = txnOf(fields::Write{e}.zxid());
@@ -224,6 +256,7 @@ private:
             case CreateFailed:
                 return is(K::ClientReply, actor(1)) && isCreate(fields::Call{*m_event}.op()) &&
                        fields::Call{*m_event}.error() == get<ErrorCode>(2);
+            case DeletedSince:
             case ChangedSince: return hasChanged(zxid(2), text(1));
             default: return {};
         }
@@ -240,7 +273,6 @@ private:
                 const Txn* txn = txnOf(zxid(3));
                 return txn && hasHad(actor(1), txn->session) && creates(text(2))(bodyOf(*txn));
             }
-            case NotCreatedByThen: return true;  // it has no time of its own, so tst_reasons checks it by example
             case CountsChildren: return anyZnode(text(1), [this](const Znode& z) { return z.cversion > number(2); });
             case ContainerUnused:
                 return anyZnode(text(1), [](const Znode& z) { return z.isContainer() && z.pzxid == z.czxid; });
@@ -254,9 +286,16 @@ private:
             case TimeoutRaised: return get<SimTime>(2) < get<SimTime>(3) && get<SimTime>(3) == config.minSession();
             case TimeoutCut: return get<SimTime>(2) > get<SimTime>(3) && get<SimTime>(3) == config.maxSession();
             case RefusedAhead: return isRule(RuleId::ClientAheadRefused, actor(2)) && zxid(3) > zxid(4);
-            case LeaderLacksSession: return is(K::LeaderEstablished, actor(2));
+            case WatchLost:
+                return find(K::WatchSet, {}, [this](const Event& e) {
+                    const SessionId session = fields::Session{e}.session();
+                    return e.peer == actor(1) && m_trace.text(e.text) == text(2) &&
+                           (session != client().session || find(K::SessionClosed, {}, ofSession(session)));
+                });
             case OutlivedOwner:
-            case WatchLost: return find(K::ClientConnected, actor(m_clause.id == WatchLost ? 1 : 2));
+                return find(K::ClientRequest, actor(2), [this](const Event& e) {
+                    return isCreate(fields::Call{e}.op()) && m_trace.text(e.text) == text(1);
+                });
             case Overtook: return is(K::ProposalMade) && hasHad(actor(1), fields::Proposal{{*m_event}}.session());
             case NobodyCouldExpire:
                 return find(K::LeaderEstablished, {},
@@ -264,7 +303,6 @@ private:
             case UsedOldSession:
                 return find(K::RecipeCreated, actor(1),
                             [this](const Event& e) { return fields::Session{e}.session() != client().lastSession; });
-            case SessionLost: return !m_lab.checker().violations().empty();
             default: return {};
         }
     }
@@ -278,9 +316,13 @@ private:
                    hasChanged(z, m_trace.text(m_event->text));
         };
         switch (m_clause.id) {
+            case WatchFiredBelow:
             case WatchFiredAt: return firedAt(zxid(3)) && m_trace.text(m_event->text) == text(2);
             case WatchSpent: return firedAt(zxid(2)) && m_event->rule == RuleId::WatchTriggered;
-            case WatchIsSpent: return !hasWatch({Data, Exist}) || !hasWatch({Child});
+            case WatchIsSpent:
+                return (!hasWatch({Data, Exist}) || !hasWatch({Child})) &&
+                       find(K::WatchFired, {},
+                            [this](const Event& e) { return e.peer == actor(1) && m_trace.text(e.text) == text(2); });
             case NotSetAgain: return hasChanged(zxid(3), text(2)) && (!hasWatch({Data, Exist}) || !hasWatch({Child}));
             case NoWatch: return client().watchCount == 0;
             case WatchesDataOnly: return hasWatch({Data, Exist});
@@ -306,11 +348,13 @@ private:
         const auto isTrying = [this] { return client().alive && !client().connected; };
         switch (m_clause.id) {
             case NeverConnected: return !find(K::ClientConnecting, actor(1));
+            case OnlyOnList:
             case PickedFromList: return is(K::ClientConnecting, actor(1)) && isOfServer();
             case ToldToConnect:
-                return is(K::Command) && std::get<ConnectClient>(*m_trace.command(*m_event)).server == actor(2);
+                return is(K::Command) && std::get<ConnectClient>(must(m_trace.command(*m_event))).server == actor(2);
             case ServesReadOnly:
                 return client().state == ClientState::ReadOnly && client().server == actor(2) && !server(2).serving;
+            case ResumedSession:
             case TookSessionAlong:
                 return is(K::ClientConnected, actor(1)) && isOfServer() &&
                        find(
@@ -324,6 +368,7 @@ private:
                 return hasEnded() && find(K::StateChanged, actor(2), [](const Event& e) {
                            return fields::State{e}.state() == ServerState::Looking;
                        });
+            case TriesAgain:
             case TriesNext: return client().nextServer == actor(2) && client().retryAt - m_view.now == get<SimTime>(3);
             case AwaitsConnection: return isTrying() && client().server == actor(2);
             case NobodyServes: return count([](const ServerView& s) { return isUp(s) && s.serving; }) == 0;
@@ -347,7 +392,7 @@ private:
             case KeepsPinging: return client().alive && !client().frozen && isSessionLive(client());
             case LeaderCannotTell: return workingLeaders() > 0 && isSessionLive(client());
             case TimeoutRestarted: return is(K::LeaderEstablished, actor(1)) && isWorkingLeader(server(1));
-            case CannotExpire: return workingLeaders() == 0 || hasConnectionThatEnds();
+            case CannotExpire: return client().lastSession && (workingLeaders() == 0 || hasConnectionThatEnds());
             case OldNotHeard:
             case DecidedToExpire:
             case NotHeard: return is(K::SessionExpired, actor(2)) && isOwn();
@@ -355,7 +400,8 @@ private:
                 return isSessionLive(client()) &&
                        !m_lab.world().host(actor(2).server()).server.canExpire(client().lastSession);
             case ExpiryIsOpen:
-                return !find(K::SessionClosed, {},
+                return find(K::SessionExpired, {}, ofSession(client().lastSession)) &&
+                       !find(K::SessionClosed, {},
                              [this](const Event& e) { return fields::Session{e}.session() == client().lastSession; });
             case DoesNotKnow: return client().alive && !client().expired;
             case ClosedItself:
@@ -371,7 +417,7 @@ private:
     }
 
     std::optional<bool> ofRequests() const {
-        const fields::Call call{m_event ? *m_event : m_trace.at(0)};
+        const fields::Call call{m_event ? *m_event : m_trace.at(m_trace.firstKept())};
         const auto isSame = [&](const Event& e) { return fields::Call{e}.xid() == call.xid() && e.id > m_event->id; };
         const auto failsWith = [&](ErrorCode error) { return is(K::ClientReply, actor(1)) && call.error() == error; };
         switch (m_clause.id) {
@@ -386,7 +432,10 @@ private:
                        });
             case ReplyInFlight: return is(K::ReplySent, actor(2)) && !find(K::ClientReply, actor(1), isSame);
             case AwaitsLeader: return is(K::RequestForwarded, actor(1)) && m_event->peer == actor(2);
-            case StillWorking: return is(K::RequestReceived, actor(1));
+            case StillWorking:
+                return is(K::RequestReceived, actor(1)) && !find(K::ReplySent, actor(1), [&](const Event& e) {
+                           return isSame(e) && e.peer == m_event->peer;
+                       });
             case NeverSent:
                 return failsWith(get<ErrorCode>(2)) && !find(K::RequestReceived, {}, [&](const Event& e) {
                            return fields::Call{e}.xid() == call.xid() && fields::Call{e}.session() == call.session() &&
@@ -408,67 +457,11 @@ private:
                            K::Committed, {},
                            [this](const Event& e) { return about(zxid(2))(e) && e.id > m_event->id; });
             case CommitCameLater: return isCommitted(zxid(2));
-            case Synced:
-            case SyncedAtLeader: return is(K::ReplySent, actor(2)) && call.op() == OpCode::Sync;
-            default: return {};
-        }
-    }
-
-    /// On any server, since the view of a recipe may show the tree of one that is cut off.
-    bool anyChild(const std::string& path, const std::function<bool(const std::string&, const Znode&)>& fits) const {
-        return count([&](const ServerView& s) {
-                   return s.tree.find(path) &&
-                          std::ranges::any_of(s.tree.childPaths(path), [&](const std::string& child) {
-                              return fits(child, *s.tree.find(child));
-                          });
-               }) > 0;
-    }
-
-    std::optional<bool> ofRecipes() const {
-        const auto part = [this]() {
-            return findBy(recipeIn(m_view, text(2))->parts, actor(1).client(), &RecipePartView::client);
-        };
-        const auto hasNumber = [this](int n) {
-            const auto isIt = [n](const std::string& child, const Znode&) {
-                return child.ends_with('0' + std::to_string(n));
-            };
-            return std::ranges::any_of(m_view.recipes, [&](const RecipeView& r) { return anyChild(r.path, isIt); });
-        };
-        switch (m_clause.id) {
-            case FirstInLine:
-                // Without a leader, the view may take the line from a server that lacks it.
-                return part()->number == number(3) && hasNumber(number(3)) &&
-                       std::ranges::all_of(recipeIn(m_view, text(2))->znodes,
-                                           [this](const auto& znode) { return znode.number >= number(3); });
-            case BehindInLine: return number(4) < number(2) && hasNumber(number(2)) && hasNumber(number(4));
-            case BehindSeveral: return number(3) > 1 && number(3) <= number(2) && hasNumber(number(2));
-            case WatchesPredecessor:
-                return std::ranges::any_of(m_view.recipes, [this](const RecipeView& r) {
-                    const RecipePartView* own = findBy(r.parts, actor(1).client(), &RecipePartView::client);
-                    return own && own->watches.ends_with(std::to_string(number(2)));
-                });
-            case HoldsLeases:
-                return std::ssize(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->leases) ==
-                       number(2);
-            case EurekaIsDown: return !findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->eureka;
-            case HasNotLeft:
-                return anyChild(text(2), [this](const std::string&, const Znode& z) {
-                    return z.ephemeralOwner == client().lastSession;
-                });
-            case FirstButUntold: return part()->state != RecipeState::Holding;
-            case NeverInLine: return is(K::RecipeLost, actor(1)) && part()->znode.empty();
-            case NotInLineYet: return part()->znode.empty();
-            case ZnodeIsGone:
-                return count([&](const ServerView& s) {
-                           return isRunning(s) && s.lastProcessed >= part()->token && !s.tree.find(part()->znode);
-                       }) > 0;
-            case ProviderIsGone: return is(K::ServiceEnded, actor(1)) && m_trace.text(m_event->text).ends_with(text(2));
-            case LeaseLeft:
-                return findBy(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->leases, text(2),
-                              &CapLeaseView::instance)
-                           ->expiry == m_view.now + get<SimTime>(3);
-            case SelfPreserving:
-                return findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->selfPreserving;
+            case SyncedAtLeader:
+                return is(K::ReplySent, actor(2)) && call.op() == OpCode::Sync && m_event->peer == actor(1) &&
+                       fields::State{must(find(K::StateChanged, actor(2), {}, m_event->id))}.state() ==
+                           ServerState::Leading;
+            case Synced: return is(K::ReplySent, actor(2)) && call.op() == OpCode::Sync;
             default: return {};
         }
     }

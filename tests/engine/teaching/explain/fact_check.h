@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks a fact about servers, elections and messages. DataFactCheck has those about writes, znodes and clients.
+// Checks a fact about servers, elections, messages and recipes. DataFactCheck has writes, znodes and clients.
 #pragma once
 
 #include "tests/engine/teaching/explain/condition_check.h"
@@ -13,8 +13,9 @@ public:
 
     bool isTrue() const {
         if (const std::optional<bool> holds = ConditionCheck(m_lab, m_view, m_clause).isTrue()) return *holds;
-        for (const Check check : {&FactCheck::ofFaults, &FactCheck::ofServers, &FactCheck::ofQuorums,
-                                  &FactCheck::ofElections, &FactCheck::ofSynchronization, &FactCheck::ofMessages})
+        for (const Check check :
+             {&FactCheck::ofFaults, &FactCheck::ofServers, &FactCheck::ofQuorums, &FactCheck::ofElections,
+              &FactCheck::ofSynchronization, &FactCheck::ofMessages, &FactCheck::ofRecipes})
             if (const std::optional<bool> result = (this->*check)()) return *result;
         return ofData().value_or(false);
     }
@@ -71,7 +72,7 @@ private:
         });
     }
     bool isOfPartition() const {
-        return m_event && std::get_if<Partition>(m_trace.command(*find(K::Command, {}, {}, m_event->id)));
+        return m_event && std::get_if<Partition>(m_trace.command(must(find(K::Command, {}, {}, m_event->id))));
     }
 
     std::optional<bool> ofFaults() const {
@@ -82,14 +83,18 @@ private:
         switch (m_clause.id) {
             case Decided: return m_event && m_event->rule != RuleId::None && m_event->actor == actor(1);
             case Acted: return is(K::Command);
-            case StartedTogether: return happenedToEach(K::ServerStarted);
+            case StartedTogether:
+                return m_event && each([this](const ServerView& s) {
+                           return find(K::ServerStarted, s.id,
+                                       [this](const Event& e) { return e.time == m_event->time; });
+                       });
             case HeardOfCandidate:
-                return is(K::VoteChanged, actor(1)) && fields::Vote{*m_event}.candidate() == server(2).id;
+                return is(K::VoteChanged, actor(1)) && fields::Vote{*m_event}.candidate() == server(2).id &&
+                       must(find(K::PacketDelivered, actor(1), {}, m_event->id)).peer == actor(3);
             case ToldOfExpiryEarly: return is(K::ClientSessionExpired, actor(1));
-            case Happened:
             case Followed: return m_event != nullptr;
             case Forgotten: return m_trace.firstKept() > 0;
-            case Unexplained: return true;
+            case Unexplained: return m_trace.firstKept() == 0;
             case HaveCrashed: return are(ServerLife::Down) && happenedToEach(K::ServerCrashed);
             case Down: return are(ServerLife::Down);
             case Frozen: return are(ServerLife::Frozen);
@@ -111,14 +116,17 @@ private:
                 return each([this](const ServerView& s) {
                     return m_lab.world().host(s.id).server.replica().disk().log.lies();
                 });
-            case QuorumIsSlow: return !hasQuickQuorum();
+            case QuorumIsSlow: return !hasQuickQuorum() && get<SimTime>(1) <= longestCommitIn(m_lab.world(), m_view);
             case QuorumIsFast: return hasQuickQuorum();
             case SnapshotHolds: return server(1).diskSnapshot == zxid(2);
             case TookSnapshot: return is(K::SnapshotTaken, actor(1));
-            case Wiped: return m_event && std::get<WipeDisk>(*m_trace.command(*m_event)).server == actor(1);
+            case Wiped: return m_event && std::get<WipeDisk>(must(m_trace.command(*m_event))).server == actor(1);
             case Crashed: return happenedToEach(K::ServerCrashed);
             case WereFrozen: return happenedToEach(K::ServerFrozen);
-            case ClientCrashed: return m_event && std::get_if<CrashClient>(m_trace.command(*m_event));
+            case ClientCrashed: {
+                const auto& crash = std::get<CrashClient>(must(m_trace.command(must(m_event))));
+                return crash.client <= client().id && client().id <= std::max(crash.client, crash.last);
+            }
             case ClientWasFrozen: return is(K::ClientFrozen, actor(1));
             case WerePartitioned: return wasCut() && isOfPartition();
             case WereCut: return wasCut();
@@ -165,7 +173,9 @@ private:
                        }) != nullptr;
             }
             case MustSynchronize: return server(1).leader == actor(2) && !server(1).serving;
-            case IsNotLeading: return server(1).state != ServerState::Leading || server(1).resigning;
+            case IsNotLeading:
+                return (server(1).state != ServerState::Leading || server(1).resigning) &&
+                       count([this](const ServerView& s) { return s.leader == actor(1); }) > 0;
             case CarriesWrites: return server(1).state == ServerState::Leading && server(2).leader == actor(1);
             case FollowsOverIt: return server(1).leader == actor(2);
             case OnlyForVotes: {
@@ -216,8 +226,10 @@ private:
                 return count([](const ServerView& s) { return isUp(s) && s.votes(); }) == number(1) &&
                        number(1) < number(2);
             case TooFewLinked:
-                return count([&](const ServerView& s) { return isUp(s) && s.votes() && nearVoters(s) >= s.needed; }) ==
-                       0;
+                return number(1) < number(2) && count([&](const ServerView& s) {
+                                                    return isUp(s) && s.votes() &&
+                                                           nearVoters(s) >= std::min(s.needed, number(1) + 1);
+                                                }) == 0;
             default: return {};
         }
     }
@@ -332,10 +344,71 @@ private:
               M::HttpReset}},
             {CallsInstance, {M::ServiceCall, M::ServiceAnswer}}};
         if (m_clause.id == CutIsSilent)
-            return true;  // a rule of the network, like the ones in DataFactCheck::ofRules()
+            return std::ranges::any_of(m_view.links, [](const LinkView& l) { return l.cutAB || l.cutBA; }) ||
+                   std::ranges::any_of(m_view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
         const auto found = types.find(m_clause.id);
         if (found == types.end()) return {};
         return is(K::PacketSent) && std::ranges::count(found->second, m_event->message) > 0;
+    }
+
+    /// On any server, since the view of a recipe may show the tree of one that is cut off.
+    bool anyChild(const std::string& path, const std::function<bool(const std::string&, const Znode&)>& fits) const {
+        return count([&](const ServerView& s) {
+                   return s.tree.find(path) &&
+                          std::ranges::any_of(s.tree.childPaths(path), [&](const std::string& child) {
+                              return fits(child, must(s.tree.find(child)));
+                          });
+               }) > 0;
+    }
+
+    std::optional<bool> ofRecipes() const {
+        const auto part = [this]() {
+            return findBy(must(recipeIn(m_view, text(2))).parts, actor(1).client(), &RecipePartView::client);
+        };
+        const auto hasNumber = [this](int n) {
+            const auto isIt = [n](const std::string& child, const Znode&) {
+                return child.ends_with('0' + std::to_string(n));
+            };
+            return std::ranges::any_of(m_view.recipes, [&](const RecipeView& r) { return anyChild(r.path, isIt); });
+        };
+        switch (m_clause.id) {
+            case FirstInLine:
+                // Without a leader, the view may take the line from a server that lacks it.
+                return must(part()).number == number(3) && hasNumber(number(3)) &&
+                       std::ranges::all_of(must(recipeIn(m_view, text(2))).znodes,
+                                           [this](const auto& znode) { return znode.number >= number(3); });
+            case BehindInLine: return number(4) < number(2) && hasNumber(number(2)) && hasNumber(number(4));
+            case BehindSeveral: return number(3) > 1 && number(3) <= number(2) && hasNumber(number(2));
+            case WatchesPredecessor:
+                return std::ranges::any_of(m_view.recipes, [this](const RecipeView& r) {
+                    const RecipePartView* own = findBy(r.parts, actor(1).client(), &RecipePartView::client);
+                    return own && own->watches.ends_with(std::to_string(number(2)));
+                });
+            case HoldsLeases:
+                return std::ssize(must(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)).leases) ==
+                       number(2);
+            case EurekaIsDown: return !must(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)).eureka;
+            case HasNotLeft:
+                return anyChild(text(2), [this](const std::string&, const Znode& z) {
+                    return z.ephemeralOwner == client().lastSession;
+                });
+            case FirstButUntold: return must(part()).state != RecipeState::Holding;
+            case NeverInLine: return is(K::RecipeLost, actor(1)) && must(part()).znode.empty();
+            case NotInLineYet: return must(part()).znode.empty();
+            case ZnodeIsGone:
+                return count([&](const ServerView& s) {
+                           return isRunning(s) && s.lastProcessed >= must(part()).token &&
+                                  !s.tree.find(must(part()).znode);
+                       }) > 0;
+            case ProviderIsGone: return is(K::ServiceEnded, actor(1)) && m_trace.text(m_event->text).ends_with(text(2));
+            case LeaseLeft:
+                return must(findBy(must(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)).leases,
+                                   text(2), &CapLeaseView::instance))
+                           .expiry == m_view.now + get<SimTime>(3);
+            case SelfPreserving:
+                return must(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)).selfPreserving;
+            default: return {};
+        }
     }
 };
 

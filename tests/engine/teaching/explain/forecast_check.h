@@ -33,7 +33,7 @@ private:
         return isUp(s) && s.serving && leader && isWorkingLeader(*leader) && !isCut(s.id, s.leader);
     }
     bool isServed(const ClientView& c) const {
-        return c.connected && !c.frozen && isInService(*serverIn(m_view, c.server)) && !isCut(c.id, c.server);
+        return c.connected && !c.frozen && isInService(must(serverIn(m_view, c.server))) && !isCut(c.id, c.server);
     }
     bool isOnNoLeader(const std::string& path) const {
         return count([&](const ServerView& s) { return isWorkingLeader(s) && !s.tree.find(path); }) > 0;
@@ -71,7 +71,8 @@ private:
                 });
             case WillLearn: return comesNow(K::ClientSessionExpired, actor(2));
             case WillAcquire: return comesNow(K::RecipeAcquired, actor(2), atPath(3));
-            case WillDelete: return isOnNoLeader(text(2));
+            case WillDelete:
+                return isOnNoLeader(text(2)) && (comesNow(K::TxnApplied, {}) || comesNow(K::LeaderEstablished, {}));
             case WillNotify: return comesNow(K::ClientWatchEvent, actor(2), atPath(3));
             case WillArrive: return comesNow(K::PacketDelivered, actor(2));
             default: return false;
@@ -85,6 +86,8 @@ private:
             case KeepsLeading: return isWorkingLeader(server(2)) && !comes(K::StateChanged, actor(2));
             case KeepsServing: return isInService(server(2)) && !comes(K::StateChanged, actor(2));
             case KeepsSession: return isServed(client(2)) && !comes(K::ClientDisconnected, actor(2));
+            case DependsOnRealClients:
+                return std::ranges::any_of(m_view.clients, [](const ClientView& c) { return !c.address.empty(); });
             case NoRoleChanges: return !comes(K::StateChanged, {});
             case WontElect: return count(isLeader) == 0;
             case WontLead: return !isWorkingLeader(server(2));
@@ -94,7 +97,7 @@ private:
             case WontKeepSession:
                 return !isServed(client(2)) || comes(K::ClientConnecting, actor(2), [](const Event& e) {
                     return !fields::Session{e}.session();
-                }) || !fields::Session{*find(K::ClientConnecting, actor(2))}.session();
+                }) || !fields::Session{must(find(K::ClientConnecting, actor(2)))}.session();
             case WontCommit:
                 return !comes(K::Committed, {}, about(zxid(2))) &&
                        !comes(K::LeaderEstablished, {},

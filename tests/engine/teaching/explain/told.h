@@ -6,7 +6,16 @@
 #include "tests/engine/script_of.h"
 #include "tests/engine/simulator/verdicts/clause_english.h"
 
+#include <QFile>
+
 namespace zab::tests {
+
+/// The path starts at the repository's root.
+inline QString sourceTextOf(const QString& path) {
+    QFile file(ZAB_SOURCE_DIR "/" + path);
+    ZAB_CHECK(file.open(QIODevice::ReadOnly | QIODevice::Text));
+    return QString::fromUtf8(file.readAll());
+}
 
 /// Lines that begin with "servers" bring their own setup.
 inline std::string onFiveServers(const QString& lines) {

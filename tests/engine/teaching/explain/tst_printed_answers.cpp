@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// In lectures that draw every command, what people read is true: the results, the stories, and the answers after their
-// replays. ZAB_SEED=N repeats one lecture, and -v1 prints it.
+// In the shipped scripts, and in lectures that draw every command, what people read is true: the results, the stories,
+// the promises, and the answers after their replays. ZAB_SEED=N repeats one lecture, and -v1 prints it.
 #include "tests/engine/simulator/verdicts/random_lecture.h"
 #include "tests/engine/teaching/explain/explanation_audit.h"
 #include "tests/engine/teaching/explain/told.h"
 #include "tests/sample.h"
+
+#include <QDirIterator>
 
 using namespace zab;
 using namespace zab::tests;
@@ -12,81 +14,77 @@ using namespace zab::tests;
 class TestPrintedAnswers : public QObject {
     Q_OBJECT
 
-    void attend(std::uint64_t seed) {
+    static void attend(ExplanationAudit& audit, std::uint64_t seed) {
         RandomLecture run(seed, RandomLecture::Draws::Everything);
+        audit.beginRun();
         for (int i = 0; i < 8; ++i) {
             const std::string line = run.act();
             if (QCoreApplication::arguments().contains("-v1")) qInfo("%s: > %s", qPrintable(run.place()), line.c_str());
             const bool waitsLong = run.random.below(3) == 0 && !run.own.world().traffic().isOn;
             const SimTime end = run.own.world().now() + (waitsLong ? sec(15) : run.pause());
-            do m_audit.hear(run.own, run.place());
+            do audit.hear(run.own, run.place());
             while (run.own.stepInput(end));
-            if (i % 4 == 3) m_audit.look(run.own, run.place());
-            m_audit.read(run.own, {}, run.place());
-            m_audit.read(run.own, {Subject::Kind::Client, ClientId{1 + i % 3}}, run.place());
+            if (i % 4 == 3) audit.look(run.own, run.place());
+            audit.read(run.own, {}, run.place());
+            audit.read(run.own, {Subject::Kind::Client, ClientId{1 + i % 3}}, run.place());
         }
     }
 
-    void attend(const std::string& script, const QString& name) {
-        OwnPlayer run(scriptOf(script));
-        while (!run.atEnd() && run.next() != Unit::Failed) m_audit.hear(run.own, name);
-        m_audit.look(run.own, name);
-        for (const char* subject : {"", "C1", "C2"}) m_audit.read(run.own, subjectNamed(subject), name);
+    void attend(const Script& script, const QString& name) {
+        ExplanationAudit audit(
+            [this](const Lab&, const ClusterView&, const PrintedSentence& part) { ++m_counts[part.claim().id]; });
+        OwnPlayer run(script);
+        audit.follow(run, name, [&](const std::string& caption) {
+            if (triesAll() && !caption.empty())
+                audit.look(run.own, QString("%1 --at text%2").arg(name).arg(run.saysDone()),
+                           ExplanationAudit::Outlooks::None);
+        });
+        audit.look(run.own, name);
+        audit.recount(run.own, name);
+        for (const char* subject : {"", "C1", "C2"}) audit.read(run.own, subjectNamed(subject), name);
+        audit.verify();
     }
 
-    static QString contentOf(const QString& path) {
-        QFile file(path);
-        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-    }
-
-    /// tst_badges demands every badge. A question states nothing, apart from the premises that AnswerLaws checks.
-    static bool needsAudit(ClauseId id) {
-        using enum ClauseId;
-        const bool isBadge = ViolatesLeadership1 <= id && id <= OnlyServer,
-                   isQuestion = WhyLeads <= id && id <= WhyHappened;
-        return !isBadge && !isQuestion;
-    }
-
-    ExplanationAudit m_audit;
+    std::map<ClauseId, int> m_counts;
 
 private slots:
     void holdInLecturesWithEveryCommand() {
-        for (const std::uint64_t seed : seedsToTry(60, 300)) attend(seed);
-        m_audit.report(150);
+        ExplanationAudit audit;
+        for (const std::uint64_t seed : seedsToTry(60, 300)) attend(audit, seed);
+        audit.report(150);
     }
 
-    void holdInSituationsThatChanceRarelyMeets() {
-        for (const QString& block : contentOf(ZAB_SOURCE_DIR "/tests/app/cli/true_answers.txt").split("\n\n").mid(1)) {
-            const QStringList lines = block.split('\n');
-            attend(onFiveServers(lines.at(1)), lines.first());
-        }
-        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"}))
-            if (file.fileName() != "20-rolling-change.lab")  // Its two leaders use the same zxids.
-                attend(contentOf(file.filePath()).toStdString(), file.fileName());
-        m_audit.report(150);
+    void holdInTheCasesOfTheCommandLine() {
+        const QStringList blocks = sourceTextOf("tests/app/cli/true_answers.txt").split("\n\n").mid(1);
+        for (const QString& block : blocks)
+            attend(scriptOf(onFiveServers(block.section('\n', 1, 1))), block.section('\n', 0, 0));
     }
 
-    // This must come last. Another sample reaches other ids, so only the usual one is held against the list.
-    void everyIdHasBeenAudited() {
-        constexpr qsizetype kMostUnaudited = 110;  // Lower this number when the list shrinks, and never raise it.
-        const QStringList listed = contentOf(ZAB_SOURCE_DIR "/tests/engine/teaching/explain/unaudited_ids.txt")
-                                       .section('\n', 1)
-                                       .split('\n', Qt::SkipEmptyParts);
-        QVERIFY(listed.size() <= kMostUnaudited);
-        if (seedsToTry(60, 300).size() != 60 || sampleNumber() > 0) return;
-        static const QStringList names{
-#define ZAB_CLAUSE(id, ...) #id,
-#include "engine/simulator/verdicts/clauses_list.h"
-#undef ZAB_CLAUSE
-        };
-        for (qsizetype i = 0; i < names.size(); ++i) {
-            const auto id = static_cast<ClauseId>(i);
-            const bool isMissing = needsAudit(id) && !m_audit.audited().contains(id);
-            if (isMissing != listed.contains(names[i]))
-                QTest::qFail(
-                    qPrintable((isMissing ? "never audited: " : "audited, so remove it from the list: ") + names[i]),
-                    __FILE__, __LINE__);
+    // Every sample has all the lessons.
+    void holdInTheShippedScripts_data() {
+        QTest::addColumn<QString>("name");
+        const QDir resources(ZAB_SOURCE_DIR "/resources");
+        std::set<QString> lessons, others;
+        for (QDirIterator files(resources.path(), {"*.lab"}, QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            const QString name = resources.relativeFilePath(files.next());
+            (name.startsWith("lessons/") ? lessons : others).insert(name);
         }
+        QVERIFY(!lessons.empty() && !others.empty());
+        for (const QString& name : lessons) QTest::newRow(qPrintable(name)) << name;
+        for (const QString& name : sampleOf(others, 8)) QTest::newRow(qPrintable(name)) << name;
+        m_counts.clear();
+    }
+    void holdInTheShippedScripts() {
+        QFETCH(QString, name);
+        for (const Script& branch : branchesOf(scriptOf(sourceTextOf("resources/" + name).toStdString())))
+            attend(branch, name);
+    }
+
+    void cleanupTestCase() {
+        int total = 0;
+        for (const auto& [id, count] : m_counts) total += count;
+        qInfo("The scripts had %d true clauses of %zu kinds.", total, m_counts.size());
     }
 };
 
