@@ -120,8 +120,9 @@ private:
         if (!znode || isTold(client, item.path)) return;
         const auto add = [&](ClauseId id) { m_stakes.push_back({clauseOf(id, client, item.path), Topic::Lock, item}); };
         const bool holds = entry.before.holders.contains(client) && part->state == RecipeState::Holding;
-        if (znode->czxid <= entry.before.seenAt) add(holds ? KeptTurn : KeptPlace);
-        else if (holds) add(PassedOn);  // Its library has put it back in line.
+        const bool hasSameZnode = znode->czxid <= entry.before.seenAt;  // A library can put its client back in line.
+        if (holds) add(hasSameZnode && entry.steadyHolders.contains(client) ? KeptTurn : PassedOn);
+        else if (hasSameZnode) add(KeptPlace);
         else if (part->state == RecipeState::Waiting) add(Waits);
     }
 

@@ -120,7 +120,10 @@ void Baseline::takeOtherSessions(const Reach& reach) {
 void Baseline::take(const Reach& reach) {
     ZAB_CHECK(reach.workingLeader);
     takeOtherSessions(reach);
-    for (Entry& entry : m_entries) entry = {entry.item, stateOfItem(entry.item, reach), true};
+    for (Entry& entry : m_entries) {
+        entry = {entry.item, stateOfItem(entry.item, reach), true};
+        for (const auto& holder : entry.before.holders) entry.steadyHolders.insert(holder.first);
+    }
     m_lateCallback.reset();
     m_targets.clear();
     m_time = reach.world.now();
@@ -135,7 +138,10 @@ void Baseline::touch(const TrackedItem& item, const Reach& reach, bool isChanged
     const auto known = std::ranges::find(m_entries, item, &Entry::item);
     if (known != m_entries.end()) {
         std::rotate(m_entries.begin(), known, known + 1);
-        if (isChanged && reach.workingLeader) m_entries.front() = {item, stateOfItem(item, reach)};
+        if (!isChanged || !reach.workingLeader) return;
+        Entry& entry = m_entries.front();
+        entry = {.item = item, .before = stateOfItem(item, reach), .steadyHolders = entry.steadyHolders};
+        std::erase_if(entry.steadyHolders, [&entry](ClientId one) { return !entry.before.holders.contains(one); });
     } else if (reach.workingLeader) {
         m_entries.insert(m_entries.begin(), {item, stateOfItem(item, reach)});
         if (m_entries.size() > kMostItems) m_entries.pop_back();

@@ -96,6 +96,7 @@ private:
         ItemState before;
         bool precedesFault = false;  ///< `before` is from before the latest faults, and not from a later request.
         std::optional<Clause> notified = {};
+        std::set<ClientId> steadyHolders = {};  ///< These held the lock before the faults, and at each request since.
     };
 
     void takeOtherSessions(const Reach& reach);
