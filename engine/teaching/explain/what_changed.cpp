@@ -44,6 +44,28 @@ std::optional<Clause> reasonFor(const ResultLine& line, const Lab& lab) {
     return {};
 }
 
+/// A heal ends an outage on record, but writes stay stopped while the quorum waits for TCP to resend its packets.
+bool isProlongedByTcp(const Outage& outage, const Lab& lab) {
+    constexpr SimTime kNoticeable = msec(500);
+    const Event* repair = lab.trace().find(outage.end);
+    if (!repair || repair->kind != EventKind::Command) return false;
+    const why::Explainer q(lab);
+    const ServerId leader = outage.after;
+    const SimTime soon = outage.to + kNoticeable, latest = outage.to + q.world.config().syncTimeout();
+    ServerSet late = serversWith(q.up, [&](ServerId s) {
+        return q.world.now() < latest && !q.delayed(leader, only(s), soon - q.world.now()).empty();
+    });
+    for (EventId id = repair->id; id < q.trace.size() && q.trace.at(id).time < latest; ++id) {
+        const Event& e = q.trace.at(id);
+        if (e.kind == EventKind::Committed && e.time <= soon) return false;
+        const bool wasHeld = e.kind == EventKind::PacketDelivered && e.cause < repair->id;
+        if (!wasHeld || e.message == MessageType::Notification || (e.actor != leader && e.peer != leader)) continue;
+        const ServerId other = (e.actor == leader ? e.peer : e.actor).server();
+        if (other && e.time > soon + q.world.line(leader, other).latency) late.add(other);
+    }
+    return any(late) && !q.isQuorumFor(leader, q.linkedWith(leader, q.up) - late);
+}
+
 std::vector<ResultLine> resultLinesOf(const Lab& lab) {
     if (!lab.experiment()) return {};
     std::vector<ResultLine> lines = lab.experiment()->lines(Reach(lab.world()), lab.services());
@@ -77,6 +99,8 @@ void addOutage(std::vector<ChangeLine>& lines, const Lab& lab) {
     const OutageTotal outages = lab.commits().outagesSince(lab.experiment()->baseline().time(), lab.world().now());
     const Clause stopped = clauseOf(Stopped, outages.length);
     if (outages.count == 0 || outages.present || std::ranges::count(lines, stopped, &ChangeLine::clause) > 0) return;
+    for (const Outage& outage : lab.commits().outages)
+        if (outage.to >= lab.experiment()->baseline().time() && isProlongedByTcp(outage, lab)) return;
     const bool isTold =
         outageOfExperiment(lab) != outages.length ||
         std::ranges::any_of(lines, [](const ChangeLine& line) { return isAboutOutage(line.clause.id); });
