@@ -218,6 +218,17 @@ Zxid missedWrite(const Explainer& q, ServerId s, const std::string& path, bool i
     return ahead && q.server(ahead).tree().find(path) ? writeMissingAt(q, s, path, isOfChildren) : Zxid();
 }
 
+/// A client that crashes loses its watches at once, long before its session expires.
+Facts discardAfterCrash(const Explainer& q, ClientId c, const Event& set) {
+    const Event* closed = q.last(K::SessionClosed, {}, nullptr, ofSession(fields::Session{set}.session()));
+    const Event* crash = closed ? q.crashOf(c, closed) : nullptr;
+    if (!crash || crash->id < set.id) return {};
+    return decided(q.trace.newest({{K::Decided}, set.actor, closed->id, crash->id}, [&](const Event& e) {
+        const auto isCrash = [crash](const Event& cause) { return cause.id == crash->id; };
+        return e.rule == RuleId::WatchesEndWithConnection && e.peer == c && q.among(e, isCrash);
+    }));
+}
+
 }  // namespace
 
 const Event* lastMultiWith(const Explainer& q, const std::string& path) {
@@ -270,8 +281,10 @@ Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path)
         const Event* fired = q.among(e, ofKind(K::WatchFired));
         return fired && fired->rule == RuleId::PersistentWatchTriggered && ofSession(session)(e);
     });
+    const Facts ending = whySessionEnded(q, c, session).first(2);
+    const Facts cause = ending.first() + discardAfterCrash(q, c, *last).attached() + ending;
     return q.answer(clauseOf(unchanged.empty() && !wasNotified ? WhyNotNotified : WhyWatchEnded, c, watched),
-                    whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, watched) + unchanged);
+                    cause + fact(WatchLost, c, watched) + unchanged);
 }
 
 Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path) {
