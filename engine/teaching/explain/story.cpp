@@ -213,7 +213,9 @@ private:
                     std::tie(e.kind, e.rule, e.actor, e.peer, e.text) ||
                 outcomeOf(told) != outcomeOf(e) || !hasSameFate(told, e))
                 continue;
-            if (isDifferentRead(e, told)) return add(e, clauseOfEvent(e), true);
+            const bool isOtherChange =
+                e.kind == K::WatchFired && fields::Watch{{e}}.type() != fields::Watch{{told}}.type();
+            if (isOtherChange || isDifferentRead(e, told)) return add(e, clauseOfEvent(e), true);
             ++line->repeats;
             return;
         }
