@@ -11,7 +11,7 @@ namespace {
 Facts slowLinkOf(const Explainer& q, ServerId s) {
     const ServerId leader = q.workingLeader;
     const SimTime latency = leader && leader != s ? q.world.line(leader, s).latency : SimTime();
-    if (latency <= q.world.scenario().network.latency) return {};
+    if (latency <= q.world.scenario().network.latency || !q.linked(leader, s)) return {};
     const Event* command = q.lastCommand<SetLink>([latency](const SetLink& set) { return set.latency == latency; });
     return fact(command, SlowLink, leader, s, latency);
 }

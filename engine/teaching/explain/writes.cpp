@@ -342,7 +342,7 @@ Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid) {
     if (newest && own != newest) return fromNewest + fact(q.last(K::LeaderEstablished, newest), InOldEpoch, s, newest);
     if (q.replica(s).lastProcessed() >= zxid) return fact(NotAppliedYet, s, zxid);
     Facts facts = q.apart(s, only(own)) + fact(Write(q, zxid).committed, CommitInFlight, s, zxid);
-    if (own != s && q.world.line(own, s).latency > q.world.scenario().network.latency)
+    if (own != s && q.linked(own, s) && q.world.line(own, s).latency > q.world.scenario().network.latency)
         facts += fact(SlowLink, own, s, q.world.line(own, s).latency);
     return facts;
 }
