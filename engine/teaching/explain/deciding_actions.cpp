@@ -3,6 +3,7 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/goal_observer.h"
+#include "engine/simulator/world/command_traits.h"
 #include "engine/teaching/explain/hindsight.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/teaching/explain/replays.h"
@@ -165,6 +166,12 @@ void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, cons
     const bool isOwnDoing = answer.question.id == WhySessionEnded && Facts(Answers{answer}).has(ClosedItself);
     for (std::size_t i = 0; i < faults.size(); ++i)
         if (!time.has(faults[i].event) || (isOwnDoing && !isOneOf<CloseClient>(faults[i].command))) missed.reset(i);
+    // A client's fault can add a write to a DIFF, but the server would have got a DIFF without that write too.
+    if (answer.question.id == WhySynced && Facts(Answers{answer}).has(SyncedByDiff))
+        for (std::size_t i = 0; i < faults.size(); ++i)
+            if (const CommandTraits traits = traitsOf(faults[i].command, q.lab.scenario());
+                traits.client && !any(traits.servers))
+                missed.reset(i);
     if (missed.none()) return;
     if (answer.isGeneric()) answer.facts.clear();
     const auto rest =
