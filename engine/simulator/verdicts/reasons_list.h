@@ -203,7 +203,7 @@ ZAB_CLAUSE(TookSessionAlong, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 to
 ZAB_CLAUSE(ResumedSession, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 resumed its session on %2, because a session outlasts a connection."))
 ZAB_CLAUSE(StaysUntilSilent, (), QT_TRANSLATE_NOOP("Verdict", "A client leaves its server only when the connection closes or stays silent for too long."))
 ZAB_CLAUSE(ClientGaveUp, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%1 heard nothing from %2 for %3, so it dropped the connection."))
-ZAB_CLAUSE(SilentBehindRequest, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%2 could not finish %1's request, and pings wait behind it, so %1 gave up after %3 of silence."))
+ZAB_CLAUSE(SilentBehindRequest, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%2 could not finish a request that %1 had sent, and pings wait behind it, so %1 gave up after %3 of silence."))
 ZAB_CLAUSE(ClosedItsClients, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 closed %1's connection, because a server without a working leader serves no clients."))
 ZAB_CLAUSE(ConnectionEnded, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1's connection to %2 closed."))
 ZAB_CLAUSE(TriesNext, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%1 tries the next server on its list, %2, in %3."))

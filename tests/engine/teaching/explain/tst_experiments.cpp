@@ -102,7 +102,7 @@ private slots:
         add("C1 create /a~C2 get /a watch~C1 set /a \"x\"~C1 set /a \"y\"~", "C2 was not notified again: *",
             "NoPromiseOfEveryChange");
         add("C1 create /a~C2 get /a watch~expire C2; run 9s; C1 set /a \"x\"~",
-            "C2 was not notified, because its watch had ended");
+            "C2 was not notified, because its watch did not outlast its session");
         add("C1 create /a \"old\"~cut S2; C1 set /a \"new\"~C2 get /a~",
             "C2 read an old value of /a, “old”, because S2", "NoPromiseOfFreshRead");
         add("cut S2; C1 create /a~C1 connect S2; run 3s", "S2 refused C1, because C1 had seen", "PromisesNoGoingBack");
@@ -150,9 +150,9 @@ private slots:
         add("C1 create /a~C2 get /a watch~crash S2; C1 set /a \"x\"; run 5s; C1 set /a \"y\"~",
             "C2 was not notified again: its watch on /a fired when it reconnected");
         add("C1 create /a~C2 get /a watch~crash S2; C1 set /a \"x\"; run 5s; C2 close~C1 set /a \"y\"~", "C1 wrote “y”",
-            "had ended with its session");
+            "did not outlast its session");
         add("C1 create /a~C2 children /a watch~C1 delete /a~C2 close~C1 create /a~C1 create /a/b~", "C1 created /a/b",
-            "had ended with its session");
+            "did not outlast its session");
         add("C1 create /a~C2 get /a watch~crash S3 S4 S5~",
             "No session can expire*C2 has not been notified about /a so far.*/a cannot be changed");
         add("C1 lock /l~C2 lock /l~crash S3~",
