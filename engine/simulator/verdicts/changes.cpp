@@ -373,7 +373,7 @@ private:
             compareDelay(m_baseline.m_delay, m_reach.commitDelay());
             if (now != before && m_reach.runs(before) && m_reach.leading(before))
                 detail(m_reach.isFrozen(before) ? clauseOf(FrozenReplaced, before, now) : clauseOf(Alone, before));
-            if (now != before) detail(clauseOf(TookOver, now, before));
+            if (now != before) detail(clauseOf(TookOver, now, m_baseline.predecessorOf(now, before)));
             else if (m_reach.leading(now)->epoch != m_baseline.m_epoch) detail(clauseOf(ElectedAgain, now));
             if (m_reach.leading(now)->epoch != m_baseline.m_epoch) addOwnVoters(now);
         }

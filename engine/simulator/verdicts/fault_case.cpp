@@ -178,7 +178,8 @@ void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
     const ServerId leader = h.workingLeader;
     result.topic = Topic::Leadership;
     if (!m_leader) return result.clauses.push_back(clauseOf(FirstLeader, leader));
-    Clause won = leader == m_leader ? clauseOf(ElectedAgain, leader) : clauseOf(TookOver, leader, m_leader);
+    const ServerId predecessor = h.record.experiment.baseline().predecessorOf(leader, m_leader);
+    Clause won = leader == m_leader ? clauseOf(ElectedAgain, leader) : clauseOf(TookOver, leader, predecessor);
     if (leader == m_named) won = continued(won, BecauseNamed);
     const auto rival = m_rivals.find(leader);
     const bool hasRival =

@@ -214,7 +214,10 @@ void rememberNotification(const Event& e, CaseInput& h) {
 void remember(const Event& e, CaseInput& h) {
     Record& record = h.record;
     if (e.kind == EventKind::LeaderEstablished) {
-        if (e.actor != ActorId(record.leader)) record.deposed = record.leader;
+        if (record.leader && e.actor != ActorId(record.leader)) {
+            record.deposed = record.leader;
+            record.experiment.baseline().noteHandover(record.leader, e.actor.server());
+        }
         if (fields::Established{e}.lastZxid() < record.committed) record.experiment.baseline().noteLostCommit();
         record.leader = e.actor.server();
         record.epoch = fields::Established{e}.epoch();

@@ -74,6 +74,11 @@ public:
     void noteLateCallback(ClientId client, SessionId session, const Clause& waited, EventId queued);
     /// Curator has given up the client's last session by its own clock.
     void noteGivenUp(const Client& client) { m_givenUp[client.id()] = client.lastSession(); }
+    void noteHandover(ServerId from, ServerId to) { m_predecessors[to] = from; }
+    /// Returns the leader from which that server last took over. Others may have led since the baseline.
+    ServerId predecessorOf(ServerId leader, ServerId otherwise) const {
+        return m_predecessors.contains(leader) ? m_predecessors.at(leader) : otherwise;
+    }
     /// A leader has begun its term without a write that had been committed.
     void noteLostCommit() { m_hasLostCommit = true; }
 
@@ -111,6 +116,7 @@ private:
     std::set<SessionId> m_targets;
     SimTime m_time = kNever;
     ServerId m_leader;
+    std::map<ServerId, ServerId> m_predecessors;
     Epoch m_epoch = 0;
     ServerSet m_inService;
     CommitDelay m_delay;
