@@ -28,7 +28,13 @@ bool wasSentByMenu(ClientId client, const Progress& progress, const Trace& trace
         return call && call->client == client && call->request.op() == OpCode::Reconfig;
     };
     const auto action = std::ranges::find_if(*progress.actions, isReconfig);
-    return action != progress.actions->end() && std::ranges::count(clientsAddedBy(*action, trace), client) > 0;
+    if (action == progress.actions->end()) return false;
+    const auto isOwnCall = [client](const TakenAction& later) {
+        const auto* call = std::get_if<ClientCall>(later.last.command.get());
+        return call && call->client == client;
+    };
+    return std::ranges::count(clientsAddedBy(*action, trace), client) > 0 &&
+           std::none_of(std::next(action), progress.actions->end(), isOwnCall);
 }
 
 }  // namespace
@@ -169,7 +175,7 @@ void EnsembleMembers::dismissAdmin() {
     for (const ClientId id : feed.view()->administrators) {
         const ClientView& client = *clientIn(*feed.view(), id);
         const bool isIdle = RequestPlanner::canAct(client) && client.outstanding == 0;
-        if (!isIdle || !wasSentByMenu(client.id, progress, feed.trace())) continue;
+        if (!isIdle || client.auth.empty() || !wasSentByMenu(client.id, progress, feed.trace())) continue;
         auto& requests = m_shell.part<Requests>();
         requests.send({CloseClient{client.id}});
         if (requests.areHeld()) m_shell.bench.client.post(Play{});  // Otherwise the result would be off the screen.
