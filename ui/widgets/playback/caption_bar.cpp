@@ -160,7 +160,9 @@ void CaptionBar::refresh() {
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
     int height = m_textPixels * (m_presents ? 13 : 16) / 5;
     if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
-    m_caption->setFixedHeight(height + (m_isUpright ? 0 : kept));
+    if (!m_isUpright) height += kept;
+    if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
+    m_caption->setFixedHeight(height);
     QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
     const bool hasLead = !text.isEmpty() && text == m_lead.caption;
     if (hasLead) text = paragraphText({m_lead.verdict, text});

@@ -85,7 +85,7 @@ private slots:
         const SimTime crash = view().now;
         clickPower(5);
         QVERIFY(nextUntil([this] { return view().leader == ServerId{4}; }));
-        QCOMPARE(clock->text(), QStringLiteral("+%1 ms").arg((view().now - crash).us / 1000));
+        QCOMPARE(clock->text(), QStringLiteral("+%1 ms").arg(((view().now - crash).us + 500) / 1000));
         clickPower(5);
         QCOMPARE(clock->text(), "+0 ms");
     }
