@@ -37,10 +37,10 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
         return result() ||
                (!shell.mode.layout().home && shell.progress().start != RunPlace() && !shell.progress().attempt);
     };
-    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"simulate", 31}});
+    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"tools", 12}});
     shell.actions.add({.id = "result.topic",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next topic"),
-                       .keys = "O",
+                       .keys = "Shift+T",
                        .menu = {"result"},
                        .isEnabled = isInExperiment},
                       [this] { showNextTopic(); });
@@ -58,7 +58,7 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
         m_isOpening = true;
         m_shell.messages.withdraw(kEditMessage);
-        m_sent.reset();
+        m_sent = m_sentToStore = std::nullopt;
     });
     // The connection is queued, because an action may switch the view just before it leaves the result.
     connect(&shell, &Shell::refreshed, this, &ResultChooser::rememberView, Qt::QueuedConnection);
@@ -75,7 +75,9 @@ ResultChoice ResultChooser::choice() const {
 }
 
 ResultChoice ResultChooser::stored() const {
-    return result() ? choiceAt(result()->choice.at, m_shell.progress().branch.choices) : ResultChoice();
+    if (!result()) return {};
+    const bool isUnderWay = m_shell.bench.feed.waits() && m_sentToStore && m_sentToStore->at == result()->choice.at;
+    return isUnderWay ? *m_sentToStore : choiceAt(result()->choice.at, m_shell.progress().branch.choices);
 }
 
 bool ResultChooser::requireResult() {
@@ -85,12 +87,13 @@ bool ResultChooser::requireResult() {
 
 void ResultChooser::send(const ResultChoice& choice, bool isGlance) {
     m_sent = choice;
+    if (!isGlance) m_sentToStore = choice;
     m_shell.bench.client.post(SetChoice{m_shell.progress().branch.id, choice, isGlance});
 }
 
 // An answer that the lecturer has written keeps its topic and its view, whatever else the class gets to see.
 void ResultChooser::show(std::string_view topic, std::string line) {
-    ResultChoice next = choice().hasOwnAnswer() ? choice() : stored();
+    ResultChoice next = stored();
     const bool isGlance = next.hasOwnAnswer() && !topic.empty();
     if (isGlance || !next.hasOwnAnswer())
         next = {next.at, std::string(topic), std::move(line), m_shell.mode.state().chosenView, next.title};
@@ -129,11 +132,11 @@ void ResultChooser::edit() {
     auto* editor = new ResultEditor(before.choice, computedWordsOf(m_shell.progress(), m_shell.bench.feed.trace()),
                                     &m_shell.window);
     connect(editor, &QDialog::accepted, this, [this, editor, before] {
-        m_sent = editor->choice();
+        m_sent = m_sentToStore = editor->choice();
         m_shell.bench.client.post(SetChoice{before.id, *m_sent});
         if (m_sent == before.choice) return;
         const auto undo = [this, before] {
-            m_sent.reset();
+            m_sent = m_sentToStore = before.choice;
             m_shell.bench.client.post(before);
             m_shell.messages.withdraw(kEditMessage);
         };
@@ -168,9 +171,11 @@ void ResultChooser::rememberView() {
     ResultChoice next = choice();
     const bool isNew = next.at.step > m_newestSeen;
     m_newestSeen = std::max(m_newestSeen, next.at.step);
-    if ((!isNew && !hasSwitched) || viewNamed(view).value_or(progress.view) == progress.view) return;
+    const bool isUsualView = stored().view.empty() && viewNamed(view).value_or(progress.view) == progress.view;
+    if ((!isNew && !hasSwitched) || isUsualView || next.view == view) return;
     next.view = view;
-    send(next, stored().hasOwnAnswer() && !next.hasOwnAnswer());
+    // A lecturer returns to Auto for the next experiment, so the result does not lose its view by that.
+    send(next, view.empty() || next.answer != stored().answer);
 }
 
 }  // namespace zab

@@ -35,7 +35,7 @@ private:
     void rememberView();
 
     Shell& m_shell;
-    std::optional<ResultChoice> m_sent;  ///< A quick second key builds on this before the engine has answered.
+    std::optional<ResultChoice> m_sent, m_sentToStore;  ///< A quick key builds on these until the engine has answered.
     int m_branch = BranchInfo::kNone;
     std::int64_t m_newestSeen = 0;  ///< The results of m_branch up to this step have appeared before.
     std::string m_lastView;

@@ -112,7 +112,7 @@ private slots:
         for (int quickPresses = 0; quickPresses < 4; ++quickPresses) action("result.topic").trigger();
         rest();
         QVERIFY(caption().startsWith(kLockIsKept));
-        press(Qt::Key_O);
+        press(Qt::Key_T, Qt::ShiftModifier);
         QCOMPARE(caption(), first);
     }
 
@@ -145,6 +145,9 @@ private slots:
         showView("tree");
         click("run.next");
         trigger("view.auto");
+        QCOMPARE(shownView(), "locks");
+        click("run.back");
+        click("run.next");
         QCOMPARE(shownView(), "logs");
     }
 
