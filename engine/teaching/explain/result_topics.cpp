@@ -60,13 +60,14 @@ const std::vector<ResultTopicRow>& resultTopicRows() {
             CallbacksAreSlow, PersistentWatchMissed, WatchWasNotSet,
             WatchSpentOnReturn, CallbackWaits, CallbackWaited, WatchIsOpen, WatchLate}},
         {ResultTopic::Locks, "locks", {
-            Holds, Elected, WaitsBehind, WaitsForItself, Released, LostPlace, PassedOn, StillBelieves,
+            Holds, Elected, WaitsBehind, Waits, Released, LostPlace, PassedOn, StillBelieves,
             TokenAccepted, TokenRejected, TokenUnchecked, NoToken, KeptTurn, BothHold, HoldsUntilExpiry,
             NobodyHolds, GaveUpTurn, BackWithoutTurn, LineIsStuck, LookedAgain, OrphanIsFirst, LockTwoHolders,
             JobTwoHolders, LockUnsureHolder, JobUnsureHolder,
             KeptPlace}},
         {ResultTopic::Recipes, "recipes", {
-            Waits, PassedBarrier, TakesPart, Finished, BarrierBroke, JoinedAgain, MissedElement, ZnodeIsGone}},
+            WaitsAtBarrier, WaitsForElement,
+            PassedBarrier, TakesPart, Finished, BarrierBroke, JoinedAgain, MissedElement, ZnodeIsGone}},
         {ResultTopic::Registries, "registries", {
             Found, NotFound, GotList, GotOldList, GotNoList}},
     };

@@ -39,9 +39,9 @@ QString sharedFateOf(const Clause& line) {
         case LearnedOfExpiry: return TopicText::tr("%1 now know that their sessions are over.");
         case NoServer: return TopicText::tr("%1 cannot connect: they reach no server that has a leader.");
         case WatchSurvived: return TopicText::tr("%1 still have their watches on %2.");
-        case WatchLost: return TopicText::tr("The watches of %1 on %2 ended with their sessions.");
+        case WatchLost: return TopicText::tr("The watches of %1 on %2 did not outlast their sessions.");
         case ZnodeStays:
-        case ValueStays: return TopicText::tr("%1 are still there, unchanged.");
+        case ValueStays: return TopicText::tr("%1 are still there.");
         case ZnodeLost: return TopicText::tr("%1 are gone, although nobody deleted them.");
         case SessionIsAlive: return TopicText::tr("The sessions of %1 are still alive.");
         case OldSessionIsAlive: return TopicText::tr("The servers have not ended the old sessions of %1 yet.");

@@ -40,7 +40,8 @@ private slots:
             const auto id = static_cast<ClauseId>(i);
             const auto& [name, sentences] = rows[i];
             const bool isTail = sentences.first().contains('%' + QString::number(valueTypesOf(id).size() + 1));
-            if (!isTail && words.contains(name) && !topicOfLine(id)) without << name;
+            const bool isButton = name.startsWith("Fix");
+            if (!isTail && !isButton && words.contains(name) && !topicOfLine(id)) without << name;
         }
         QCOMPARE(without.join(' '), QString());
     }
