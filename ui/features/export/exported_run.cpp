@@ -96,8 +96,9 @@ QStringList linesOf(const std::vector<Panel>& routine) {
         };
         const bool isOnlyConnection =
             one.result.verdict && one.result.verdict->clauses.front().id == ClauseId::Connected;
-        // The answer to a single request already says what was asked.
-        if (one.result.actions.size() <= 2 && std::ranges::all_of(one.result.actions, isRequest) &&
+        const bool isSetting = one.result.verdict && isAboutSetting(one.result.verdict->clauses.front().id);
+        // The answer to a single request or setting already says what was done.
+        if (one.result.actions.size() <= 2 && (isSetting || std::ranges::all_of(one.result.actions, isRequest)) &&
             (one.result.actions.size() == 1 || isOnlyConnection))
             lines << sentenceOf(one.still);
         else
