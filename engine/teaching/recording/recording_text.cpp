@@ -171,15 +171,18 @@ private:
 
     /// The author's own caption at that point takes the place of the opening.
     Slices<> addOpening(const Entry& opening) {
+        std::optional<ViewKind>
+            view;  // Without a view of its own, the opening would be in that of the last experiment.
         for (std::size_t i = 0; i < m_entries.size(); ++i) {
             if (!m_recordedRun.passes(m_entries[i].at)) continue;
+            view = m_entries[i].view;
             if (m_entries[i].at.steps > opening.at.steps || m_entries[i].kind != Say::Kind::Sentence) break;
             m_ownOpening = i;
             co_return;
         }
         co_await addActionsBefore(opening.at.steps);
         m_text += co_await waitUntil(m_lab, opening.at);
-        m_text += "\n" + entryLines(opening, opening.kind, false) + "\n";
+        m_text += "\n" + switchTo(view) + entryLines(opening, opening.kind, false) + "\n";
     }
 
     Slices<> addActionsBefore(std::int64_t steps) {

@@ -97,8 +97,11 @@ std::optional<ClusterView> withoutEndedSetUp(const ClusterView& cluster, const T
     for (std::size_t i = 0; opening && i < cluster.recipes.size(); ++i) {
         const RecipeView& recipe = cluster.recipes[i];
         const auto hasEnded = [&](const RecipePartView& part) { return hasEndedBefore(opening->id, part, recipe); };
-        if (std::ranges::none_of(recipe.parts, hasEnded)) continue;
+        const bool hasOldWake =
+            !recipe.wake.path.empty() && !trace.newest({.kinds = {EventKind::WatchFired}, .from = opening->id});
+        if (!hasOldWake && std::ranges::none_of(recipe.parts, hasEnded)) continue;
         if (!tidied) tidied = cluster;
+        if (hasOldWake) tidied->recipes[i].wake = {};
         std::erase_if(tidied->recipes[i].parts, hasEnded);
     }
     return tidied;
