@@ -6,7 +6,7 @@
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
 #include "engine/teaching/explain/subject_explanation.h"
-#include "ui/words/text/topic_words.h"
+#include "ui/words/narration/topic_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>

@@ -8,11 +8,11 @@
 #include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"
+#include "ui/words/narration/topic_words.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/experiment_words.h"
-#include "ui/words/text/topic_words.h"
 
 #include <QHash>
 #include <QRegularExpression>

@@ -8,8 +8,8 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/narration/topic_words.h"
 #include "ui/words/text/experiment_words.h"
-#include "ui/words/text/topic_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/results/result_editor.h"
 
-#include "ui/words/text/topic_words.h"
+#include "ui/words/narration/topic_words.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>

@@ -5,7 +5,7 @@
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/results/result_chooser.h"
 #include "ui/widgets/shell/shell.h"
-#include "ui/words/text/topic_words.h"
+#include "ui/words/narration/topic_words.h"
 
 #include <QMenu>
 

@@ -6,9 +6,9 @@
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/narration/topic_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/topic_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>

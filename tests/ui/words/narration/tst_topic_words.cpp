@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every line of What changed? has a topic, and lines with equal fates share a sentence.
-#include "ui/words/text/topic_words.h"
+#include "ui/words/narration/topic_words.h"
 
 #include <QtTest>
 

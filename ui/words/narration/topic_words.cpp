@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/words/text/topic_words.h"
+#include "ui/words/narration/topic_words.h"
 
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
