@@ -73,6 +73,12 @@ class TestTreeView : public ViewFixture {
     const std::string m_watched = "C1 create /a \"1\"\nrun until quiet\nC2 get /a watch\nrun until quiet\n";
 
 private slots:
+    void aSmallCardShowsTheNotificationInsteadOfTheOlderReply() {
+        const tests::Moment moment = after(m_watched + "C1 delete /a\nrun until quiet\n");
+        const QString text = textOf(sceneOf(ViewKind::Tree, moment, {1024, 620}, Theme::light(true).onScreen(768)));
+        QVERIFY2(text.contains("NodeDeleted"), qPrintable(text));
+    }
+
     void everyPictureCanBeRead() { expectLegible(ViewKind::Tree, m_moments); }
 
     void aClientsListCallsAFiredWatchSpent() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/sessions.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
@@ -70,8 +71,18 @@ bool hasCallToShow(const ClientView& client) {
     return client.alive && (!client.pending.empty() || client.newest.op != OpCode::None);
 }
 
-/// Its oldest call without a reply, which is the change that the tree is about to show, or else its last reply.
-void drawSessionCall(Canvas& canvas, const ClientView& client, const QRectF& line) {
+/// Returns the type of the notification that came after the client's last reply, or an empty text. A lesson's card
+/// keeps the reply, which shows that a notification brings no data.
+QString newestNotificationOf(const ViewInput& in, const ClientView& client) {
+    const Event* e = in.trace.newest(
+        {{EventKind::ClientReply, EventKind::ClientWatchEvent}, client.id, in.trace.size(), in.oldestEvent()});
+    if (!e || e->kind != EventKind::ClientWatchEvent || in.isPlain() || isNarrated(in.trace)) return {};
+    const WatchEventType type = fields::Watch{{*e}}.type();
+    return type == WatchEventType::None ? QString() : QString::fromUtf8(watchEventName(type));
+}
+
+/// Its oldest call without a reply, which is the change that the tree is about to show, or else what it last got.
+void drawSessionCall(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
     if (!client.pending.empty()) {
         const QString op = QString::fromStdString(client.pending.front().op), sent = ViewText::tr("sent: %1");
         canvas.text(line,
@@ -79,6 +90,8 @@ void drawSessionCall(Canvas& canvas, const ClientView& client, const QRectF& lin
                     {TextSize::Body, FontRole::Strong});
         return;
     }
+    if (const QString type = newestNotificationOf(in, client); !type.isEmpty())
+        if (canvas.text(line, {ViewText::tr("notified: %1").arg(type), type, {}}) > 0) return;
     const auto [call, result] = lastReplyWords(client);
     const QString end = QStringLiteral(" → ") + result;
     if (canvas.text(line, {call + end, call.section(QLatin1Char(' '), 0, 0) + end, {}}) == 0)
@@ -127,7 +140,7 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
             return drawPlainSessionLines(canvas, in, client, room);
         const bool hasTwoLines = room.height() >= 3;
         if (!card.isOpen && hasCallToShow(client) && (hasTwoLines || (words.isRoutine && !countsDown))) {
-            drawSessionCall(canvas, client, forSession);
+            drawSessionCall(canvas, in, client, forSession);
             if (!hasTwoLines) return;
             forSession = room.adjusted(0, 1.25, 0, 0);
         }
