@@ -22063,10 +22063,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的会话已经转到 %2，请求却是经由 %3 发来的。</translation>
     </message>
     <message>
-        <source>%A closed %1&apos;s old connection, because the session had moved to another server.</source>
-        <translation>%1 的会话已经转到别的服务器，所以 %A 关闭了旧连接。</translation>
-    </message>
-    <message>
         <source>The container&apos;s last child was gone, so %A decided to delete it.</source>
         <translation>容器节点的最后一个子节点已不在，所以 %A 决定删除它。</translation>
     </message>
@@ -22149,10 +22145,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A&apos;s %1 request returned %2, so no watch was set.</source>
         <translation>%A 的 %1 请求返回了 %2，所以没有设置监听。</translation>
-    </message>
-    <message>
-        <source>%A sent %2 to %1, and removed the watch.</source>
-        <translation>%A 向 %1 发送了 %2，并移除了监听。</translation>
     </message>
     <message>
         <source>%A sent %2 to %1, and kept the persistent watch.</source>
@@ -23041,6 +23033,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A got %1, which woke it up at %T.</source>
         <translation>%A 收到了 %1，于是在 %T 被唤醒。</translation>
+    </message>
+    <message>
+        <source>%A closed %1&apos;s connection, because the leader had assigned the session to another server.</source>
+        <translation>leader 已把 %1 的会话分配给另一台服务器，所以 %A 关闭了这个连接。</translation>
+    </message>
+    <message>
+        <source>%A sent %2 to %1, and removed a one-time watch.</source>
+        <translation>%A 向 %1 发送了 %2，并移除了一个一次性监听。</translation>
     </message>
 </context>
 <context>
@@ -25714,14 +25714,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 对 %2 的监听仍然有效。</translation>
     </message>
     <message>
-        <source>The watches of %1 on %2 ended with their sessions.</source>
-        <translation>%1 对 %2 的监听随各自的会话结束了。</translation>
-    </message>
-    <message>
-        <source>%1 are still there, unchanged.</source>
-        <translation>%1 都还在，没有变化。</translation>
-    </message>
-    <message>
         <source>%1 are gone, although nobody deleted them.</source>
         <translation>%1 不见了，尽管没有人删除它们。</translation>
     </message>
@@ -25784,6 +25776,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The watches of %1 on %2 did not outlast their sessions.</source>
+        <translation>%1 对 %2 的监听已失效，所属的会话也已结束。</translation>
+    </message>
+    <message>
+        <source>%1 are still there.</source>
+        <translation>%1 都还在。</translation>
     </message>
 </context>
 <context>
@@ -25971,10 +25971,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 now takes part in %2.</source>
         <translation>%1 已加入 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is done with %2.</source>
-        <translation>%1 在 %2 上的操作已结束。</translation>
     </message>
     <message>
         <source>%1 lost its place at %2.</source>
@@ -26507,10 +26503,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 heard nothing from %2 for %3, so it dropped the connection.</source>
         <translation>%1 在 %3 内没有收到 %2 的任何消息，于是断开了连接。</translation>
-    </message>
-    <message>
-        <source>%2 could not finish %1&apos;s request, and pings wait behind it, so %1 gave up after %3 of silence.</source>
-        <translation>%2 无法完成 %1 的请求，而 ping 排在这个请求后面，所以 %1 等了 %3 仍没有消息，就放弃了。</translation>
     </message>
     <message>
         <source>%2 closed %1&apos;s connection, because a server without a working leader serves no clients.</source>
@@ -27749,10 +27741,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 对 %2 的监听仍然有效。</translation>
     </message>
     <message>
-        <source>%1&apos;s watch on %2 ended with its session.</source>
-        <translation>%1 对 %2 的监听随会话一起失效了。</translation>
-    </message>
-    <message>
         <source>%1 still holds %2.</source>
         <translation>%1 仍然持有 %2。</translation>
     </message>
@@ -28175,10 +28163,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 read an old value of %2, “%3”, because %4 lacked the latest write.</source>
         <translation>%1 读到了 %2 的旧值“%3”，因为 %4 还没有最新的写入。</translation>
-    </message>
-    <message>
-        <source>%1 was not notified, because its watch had ended with its session.</source>
-        <translation>%1 没有收到通知，因为它的监听已经随会话一起结束了。</translation>
     </message>
     <message>
         <source>No leader can be elected: only %1 voters are working, and a quorum needs %2.</source>
@@ -29219,6 +29203,22 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2 does not read %3 again unless you tell it to.</source>
         <translation>除非你让它再读，否则 %2 不会重新读取 %3。</translation>
+    </message>
+    <message>
+        <source>%1 was not notified, because its watch did not outlast its session.</source>
+        <translation>%1 没有收到通知，因为它的监听已失效，所属的会话也已结束。</translation>
+    </message>
+    <message>
+        <source>%1 has nothing left to do at %2.</source>
+        <translation>%1 在 %2 上已经没有要做的事。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch on %2 did not outlast its session.</source>
+        <translation>%1 对 %2 的监听已失效，所属的会话也已结束。</translation>
+    </message>
+    <message>
+        <source>%2 could not finish a request that %1 had sent, and pings wait behind it, so %1 gave up after %3 of silence.</source>
+        <translation>%2 无法完成 %1 已发出的一个请求，而 ping 排在这个请求后面，所以 %1 等了 %3 仍没有消息，就放弃了。</translation>
     </message>
 </context>
 <context>
@@ -32207,6 +32207,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>empty disk</source>
         <translation>磁盘为空</translation>
+    </message>
+    <message>
+        <source>notified: %1</source>
+        <translation>收到通知：%1</translation>
     </message>
 </context>
 <context>
