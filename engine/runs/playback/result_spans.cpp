@@ -92,8 +92,8 @@ private:
         if (isLater &&
             (m_playedOut.empty() || std::ranges::count(verdict->clauses, m_previous.verdict->clauses.front()) > 0))
             m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
-        if (m_open.results.empty() && !m_spans.empty())
-            m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
+        const ActionMark* opening = isLater ? nullptr : actionAfter(m_untold - 1);
+        if (m_open.results.empty() && !m_spans.empty()) m_open.events.first = opening ? opening->event : m_untold;
         m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep),
                       choice};
         setHarmlessFaultsAside();
