@@ -17,7 +17,7 @@ TopicButtons::TopicButtons(Shell& shell, ResultChooser& chooser, const CaptionBa
     : m_shell(shell), m_chooser(chooser), m_bar(bar), m_menu(new QMenu(this)), m_folded(new FrameButton) {
     m_folded->setParent(this);
     m_folded->setObjectName(QStringLiteral("topics"));
-    m_folded->setMenu(m_menu);
+    m_folded->withLook(FrameButton::Look::Choice)->setMenu(m_menu);
     m_ownAnswer = addButton(QStringLiteral("own"));
     connect(m_ownAnswer, &QAction::triggered, &chooser, &ResultChooser::showOwnAnswer);
     for (const ResultTopic topic : kResultTopics)
