@@ -78,7 +78,8 @@ class TestClassWindow : public QuestionWindow {
                        .replace("Wait a minute.", "A secret note.")
                        .replace("say \"The end.\"", "say \"The end.\"\nnote \"Another secret.\""));
         file.close();
-        QVERIFY(m_window->documents().open(file.fileName()));
+        // With unsaved changes to a saved document, the window asks first.
+        QVERIFY(m_window->documents().open(file.fileName()) || QApplication::activeModalWidget());
         rest();
     }
     void actAtRandom(std::mt19937& random, const QTemporaryDir& folder);
