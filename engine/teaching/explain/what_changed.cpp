@@ -66,6 +66,18 @@ bool isProlongedByTcp(const Outage& outage, const Lab& lab) {
     return any(late) && !q.isQuorumFor(leader, q.linkedWith(leader, q.up) - late);
 }
 
+/// An old watch's line led in earlier releases, so programs still get the reason that came with it.
+void addReasonOfOldWatch(std::vector<ResultLine>& lines, const Lab& lab) {
+    const auto found =
+        std::ranges::find_if(lines, [](const ResultLine& line) { return line.isOfOldWatch && line.ledInRelease1; });
+    if (found == lines.end() || rankOf(found->clause.id) != Rank::Failure) return;
+    ResultLine former = *found;
+    former.rank = Rank::Failure;
+    const std::optional<Clause> reason = reasonFor(former, lab);
+    if (reason && std::ranges::count(lines, *reason, &ResultLine::clause) == 0)
+        lines.push_back({{*reason}, Rank::Hidden});
+}
+
 std::vector<ResultLine> resultLinesOf(const Lab& lab) {
     if (!lab.experiment()) return {};
     std::vector<ResultLine> lines = lab.experiment()->lines(Reach(lab.world()), lab.services());
@@ -139,7 +151,10 @@ SimTime outageOfExperiment(const Lab& lab) {
 
 std::vector<ChangeLine> whatChanged(const Lab& lab) {
     std::vector<ChangeLine> lines;
-    for (const ResultLine& line : resultLinesOf(lab))
+    std::vector<ResultLine> found = resultLinesOf(lab);
+    addReasonOfOldWatch(found, lab);
+    lines.reserve(found.size());
+    for (const ResultLine& line : found)
         lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1, line.isNews, line.topic,
                          isSurvival(line)});
     if (lab.experiment()) addOutage(lines, lab);

@@ -113,6 +113,18 @@ private slots:
         QVERIFY(explain(repaired, {"1.4"}).out.startsWith("Why is write 1.4 committed?"));
     }
 
+    void programsGetEachTopicAndTheReasonOfAnOldWatch() {
+        const QString actions =
+            "C2 get /a watch\nrun 1s\nC1 set /a \"v2\"\nrun 1s\ncrash S4\nrun 3s\nC1 set /a \"v3\"\nrun 1s";
+        const QJsonArray changes =
+            QJsonDocument::fromJson(explain(actions, {"--json"}).out.toUtf8())["changes"].toArray();
+        QStringList lines;
+        for (const auto& change : changes)
+            lines << change.toObject()["id"].toString() + ' ' + change.toObject()["topic"].toString();
+        QCOMPARE(lines.mid(0, 2), QStringList({"Wrote requests", "WatchSpent watches"}));
+        QVERIFY(lines.contains("ReadLocally requests"));
+    }
+
     void withoutASubjectItListsWhatChanged() {
         const QString actions = "C1 create /e ephemeral\nrun 1s\nC1 crash\nrun 20s";
         QVERIFY(explain(actions, {}).out.startsWith("What changed?\n  C1's session expired, so /e was deleted.\n"));
