@@ -55,6 +55,7 @@ struct Progress {
     ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
     bool choosesView = false;   ///< it is the lesson's choice
     ShownDetails details;
+    std::vector<Evidence::Spot> highlights;   ///< The caption, or the topic chosen for a result, is about these.
     std::optional<Command> nextClick;   ///< The lesson's next command, if a click can give it.
     bool invites = false;       ///< The caption asks the user for nextClick.
     bool keepsCaption = false;  ///< A lesson plays, and its steps go by too fast to read about them.

@@ -12,6 +12,7 @@
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/lab/step_tracker.h"
+#include "engine/teaching/questions/highlights.h"
 
 #include <algorithm>
 #include <exception>
@@ -333,6 +334,7 @@ Progress LabHost::progressOf(int branch) {
     const StepSubject& step = m_branches.run(branch).lab.subject();
     p.view = chosen.value_or(its.narrates() ? step.view : step.shownView());
     p.details = m_branches.shownDetails(branch);
+    p.highlights = highlightsOfCaption(m_branches.run(branch));
     if (const Command* next = its.nextCommand(); next && its.narrates() && !m_branches.both() && isClickable(*next)) p.nextClick = *next;
     p.invites = p.nextClick && its.isAtInvitation() && !p.playing;
     p.keepsCaption = p.playing && its.narrates() && its.asksQuestions() && !m_branches.both();

@@ -37,6 +37,7 @@ void LabHost::addResult(int branch, Progress& p) {
         lab, m_glance ? m_glance->choice : choiceAt(placeOf(*stop), p.branch.choices));
     if (offered->answers.empty()) return;
     p.shownResult = offered;
+    p.highlights = offered->items();
     if (!p.choosesView) p.view = offered->view().value_or(p.view);
 }
 

@@ -98,7 +98,7 @@ public:
         else if (cueOf<GoalLine>(s)) m_place = Place::AtGoal;
         else if (cueOf<Hint>(s) && m_place != Place::AtQuestion && m_place != Place::AtGoal)
             fail(s, say::followsLine("hint", "ask"));
-        else if (expect && expect->explains && m_place != Place::AtReveal)
+        else if (expect && expect->explains && m_place != Place::AtCaption)
             fail(s, say::followsLine("because", "reveal"));
         if (!text && !isRemark(s)) m_place = Place::Elsewhere;
     }
@@ -110,7 +110,7 @@ private:
     enum class Place : std::uint8_t {
         Elsewhere,
         AtQuestion,
-        AtReveal,
+        AtCaption,
         AtGoal,
     };
     [[noreturn]] static void fail(const Statement& s, Phrase why) {
@@ -118,13 +118,12 @@ private:
     }
 
     void takeText(const Statement& s, const Say& text) {
-        m_place = Place::Elsewhere;
+        m_place = text.asks() ? Place::AtQuestion : Place::AtCaption;
         if (text.kind == Say::Kind::Sentence) return;
         if (text.asks()) end();
         else if (!m_ask) fail(s, say::revealNeedsQuestion);
         else if (!m_options.empty() && m_options.size() < Option::kLeast)
             fail(*m_ask, say::optionsFromTo(Option::kLeast, Option::kMost));
-        m_place = text.asks() ? Place::AtQuestion : Place::AtReveal;
         m_ask = text.asks() ? &s : nullptr;
         m_options.clear();
     }

@@ -6,16 +6,12 @@
 #include "engine/script/player/expectation.h"
 
 namespace zab {
-namespace {
 
-/// Before the next text, or whatever else is done.
-const Expect* becauseBehind(const std::vector<Statement>& all, std::size_t revealAt) {
-    for (std::size_t i = revealAt + 1; i < all.size() && (isRemark(all[i]) || script::momentOf(all[i])); ++i)
+const Expect* becauseBehind(const std::vector<Statement>& all, std::size_t captionAt) {
+    for (std::size_t i = captionAt + 1; i < all.size() && (isRemark(all[i]) || script::momentOf(all[i])); ++i)
         if (const auto* expect = std::get_if<Expect>(&all[i].what); expect && expect->explains) return expect;
     return nullptr;
 }
-
-}  // namespace
 
 std::optional<QuestionLines> questionLinesAt(const Script& script, std::size_t askAt) {
     const std::vector<Statement>& all = script.statements;

@@ -20,6 +20,8 @@ struct QuestionLines {
     const Expect* because = nullptr;
 };
 
+/// Returns the `because` line of the caption at that index, or nullptr if it has none.
+const Expect* becauseBehind(const std::vector<Statement>& all, std::size_t captionAt);
 /// Nothing unless that statement is an `ask` with options and a reveal. O(statements up to the reveal).
 std::optional<QuestionLines> questionLinesAt(const Script& script, std::size_t askAt);
 /// Returns the one option that holds now, or why there is not exactly one. `since` is the first event after the

@@ -76,7 +76,7 @@ std::string entryLines(const Entry& entry, Say::Kind kind, bool withOptions) {
     return formatCommand(Say{entry.text, kind, entry.isAside && kind == Say::Kind::Sentence}) + "\n" +
            (withOptions ? options : asComment(options)) +
            (kind == Say::Kind::Question ? lineIf("hint ", entry.hint) : "") +
-           (kind == Say::Kind::Reveal && !entry.because.empty() ? entry.because + "\n" : "") +
+           (kind != Say::Kind::Question && !entry.because.empty() ? entry.because + "\n" : "") +
            lineIf("note ", entry.note);
 }
 

@@ -60,7 +60,7 @@ struct StageOptions {
     std::shared_ptr<const Differences> differences;   ///< to the future on the other stage; null: nothing is compared
     std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
     std::vector<Evidence::Spot> named;     ///< what the explanation in the details drawer speaks of
-    std::vector<Evidence::Spot> topicItems;   ///< The topic that the lecturer has chosen is about these.
+    std::vector<Evidence::Spot> highlights;   ///< See Progress::highlights.
     ConditionBadge badge;
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     std::set<ServerId> cleared;            ///< These are left out while they are off and not members.

@@ -37,7 +37,7 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.reasons = stageReasons(*still.view, still.trace);
     options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));
     options.differences = still.differences;
-    if (still.progress.shownResult) options.topicItems = still.progress.shownResult->items();
+    options.highlights = still.progress.highlights;
     options.isFile = true;
     if (!look.showsEverything && !(look.view && look.view->showsEverything)) options.details = still.progress.details;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);

@@ -211,9 +211,9 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the answer."));
     }
-    for (const Evidence::Spot& spot : options.topicItems)
+    for (const Evidence::Spot& spot : options.highlights)
         if (const ShapeGroup* thing = thingOf(spot, scene))
-            rings.push_back(ringAround(*thing, "topic ", theme.color(Ink::Text), scene.scale));
+            rings.push_back(ringAround(*thing, "highlight ", theme.color(Ink::Text), scene.scale));
     for (const Evidence::Spot& spot : options.named) {
         ShapeGroup* thing = thingOf(spot, scene);
         if (!thing || thing->target == options.selected) continue;

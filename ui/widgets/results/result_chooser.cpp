@@ -50,11 +50,6 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .menu = {"result"},
                        .isEnabled = isInExperiment},
                       [this] { edit(); });
-    connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [&shell] {
-        const auto& shown = shell.progress().shownResult;
-        shell.part<TwinStages>().stage().set(&StageOptions::topicItems,
-                                             shown ? shown->items() : std::vector<Evidence::Spot>());
-    });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
         m_isOpening = true;
         m_shell.messages.withdraw(kEditMessage);

@@ -60,6 +60,8 @@ void followLessonDetails(Shell& shell, TwinStages& stages) {
     QObject::connect(&shell, &Shell::refreshed, &stages, [&shell, &stages] {
         for (StageView* stage : stages.findChildren<StageView*>()) showLessonDetails(shell, *stage);
     });
+    QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &stages,
+                     [&shell, &stages] { stages.stage().set(&StageOptions::highlights, shell.progress().highlights); });
     QObject::connect(&stages.controller(), &StageController::nextWanted, &shell.actions.action("run.next"),
                      &QAction::trigger);
     QObject::connect(&stages.stage(), &StageView::targetClicked, &shell, [&shell](const HitTarget& target) {

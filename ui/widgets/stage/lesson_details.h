@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Gives the views what the lesson asks of them: its details and its invitations. It also adds Show everything.
+// Gives the views what the lesson asks of them: its details, highlights and invitations. It also adds Show everything.
 #pragma once
 
 namespace zab {

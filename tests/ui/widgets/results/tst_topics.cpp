@@ -80,7 +80,7 @@ private slots:
         click("topic.sessions");
         QVERIFY2(caption().startsWith("The sessions of C1, C2, and C3 survived"), qPrintable(caption()));
         QCOMPARE(part<CaptionBar>().forClass().caption, caption());
-        QCOMPARE(stage().options().topicItems.size(), 3U);
+        QCOMPARE(stage().options().highlights.size(), 3U);
         click("topic.locks");
         QVERIFY(caption().startsWith(kLockIsKept) && button("topic.locks")->isChecked());
         QCOMPARE(shownView(), "locks");
