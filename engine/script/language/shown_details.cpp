@@ -20,6 +20,12 @@ ShownDetails::ShownDetails(const Script& script, std::size_t statements) {
         if (const auto detail = static_cast<Detail>(i); isBasic(detail) && !named.has(detail)) m_only->add(detail);
 }
 
+ShownDetails ShownDetails::with(Detail detail) const {
+    ShownDetails more = *this;
+    if (more.m_only) more.m_only->add(detail);
+    return more;
+}
+
 std::string detailsLine(EnumSet<Detail> details) {
     std::string line = details.empty() ? "details none" : "details";
     for (int i = 0; i < static_cast<int>(Detail::Count_); ++i)

@@ -22,6 +22,8 @@ public:
 
     bool isEverything() const { return !m_only; }
     bool has(Detail detail) const { return !m_only || m_only->has(detail); }
+    /// Returns these details and one more.
+    ShownDetails with(Detail detail) const;
     bool operator==(const ShownDetails&) const = default;
 
 private:

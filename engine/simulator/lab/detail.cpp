@@ -30,6 +30,11 @@ constexpr DetailRow kDetailRows[] = {
     {"timeouts", Detail::Timeouts},
     {"threads", Detail::Threads},
     {"versions", Detail::Versions},
+    {"ballots", Detail::Ballots, true},
+    {"phases", Detail::Phases},
+    {"tokens", Detail::Tokens, true},
+    {"eureka", Detail::Eureka, true},
+    {"scores", Detail::Scores, true},
 };
 static_assert(hasRowForEachKind(kDetailRows));
 

@@ -25,6 +25,11 @@ enum class Detail : std::uint8_t {
     Timeouts,  ///< the countdowns
     Threads,
     Versions,  ///< a znode's Stat
+    Ballots,   ///< the ballot boxes
+    Phases,    ///< the phases of an election
+    Tokens,    ///< fencing tokens
+    Eureka,
+    Scores,  ///< what each registry gave up in a partition
     Count_,
 };
 
