@@ -23,7 +23,7 @@ struct Term {
     QString definition() const;
 };
 
-/// In the order in which the first hour introduces them.
+/// In the order in which the two hours introduce them. The terms of the other lessons come last.
 std::span<const Term> glossary();
 /// nullptr if there is none.
 const Term* termNamed(std::string_view id);
