@@ -36337,7 +36337,7 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::FirstHourPath</name>
+    <name>zab::StudyPath</name>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>

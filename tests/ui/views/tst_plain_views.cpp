@@ -29,13 +29,14 @@ class TestPlainViews : public ViewFixture {
 private slots:
     void everyCaptionOfThePathIsLegibleInItsView() {
         std::map<ViewKind, tests::Moments> byView;
-        for (const CourseLesson* lesson : firstHour().stops())
-            for (tests::Moment& moment : captionsOf(*lesson)) byView[moment.ownView].push_back(std::move(moment));
+        for (const Plan& path : coursePaths())
+            for (const CourseLesson* lesson : path.stops())
+                for (tests::Moment& moment : captionsOf(*lesson)) byView[moment.ownView].push_back(std::move(moment));
         for (const auto& [kind, moments] : byView) expectLegible(kind, moments);
     }
 
     void aSavedValueCountsOnlyOnceTheLeaderHasAQuorum() {
-        const tests::Moments captions = captionsOf(courseStories().back());
+        const tests::Moments captions = captionsOf(courseStories().at(1));
         const QString counting = textOf(sceneOf(ViewKind::Overview, captions.at(4)));
         QVERIFY2(counting.contains("1 of 3") && counting.contains("saved, not final"), qPrintable(counting));
         QVERIFY(!counting.contains("/job = C1"));

@@ -84,19 +84,45 @@ const CourseLesson& courseTour() {
 }
 
 const std::vector<CourseLesson>& courseStories() {
+    const auto story = [](const char* file, int leadsTo, int minutes, const char* idea) {
+        CourseLesson read = readCourseLesson(0, QLatin1String(file), {kCourseIdeas[leadsTo - 1].topic, minutes, idea});
+        read.leadsTo = leadsTo;
+        return read;
+    };
     static const std::vector<CourseLesson> all{
-        readCourseLesson(
-            0, QStringLiteral("story-purpose.lab"),
-            {0, 4, QT_TRANSLATE_NOOP("Course", "ZooKeeper helps programs agree, with znodes, watches, and sessions.")}),
-        readCourseLesson(
-            0, QStringLiteral("story-copies.lab"),
-            {0, 5,
-             QT_TRANSLATE_NOOP("Course", "Every server keeps a copy, and the ensemble works while it has a quorum.")})};
+        story("story-purpose.lab", 1, 4,
+              QT_TRANSLATE_NOOP("Course", "ZooKeeper helps programs agree, with znodes, watches, and sessions.")),
+        story("story-copies.lab", 1, 5,
+              QT_TRANSLATE_NOOP("Course", "Every server keeps a copy, and the ensemble works while it has a quorum.")),
+        story("story-zab.lab", 9, 6,
+              QT_TRANSLATE_NOOP(
+                  "Course", "ZAB broadcasts writes while it has a leader, and recovers with DIFF, TRUNC, or SNAP.")),
+        story(
+            "story-election.lab", 2, 6,
+            QT_TRANSLATE_NOOP(
+                "Course", "Each server adopts the best vote of its round, and waits for a quorum in its ballot box.")),
+        story("story-registry.lab", 13, 8,
+              QT_TRANSLATE_NOOP("Course",
+                                "Providers create ephemeral znodes in a registry, and consumers list and watch them.")),
+        story("story-cap.lab", 18, 6,
+              QT_TRANSLATE_NOOP("Course",
+                                "When cut off, ZooKeeper stops replying (CP), while Eureka risks an old list (AP).")),
+    };
     return all;
 }
 
-bool isStory(const CourseLesson& lesson) {
-    return findBy(courseStories(), lesson.path, &CourseLesson::path) != nullptr;
+bool isStory(const CourseLesson& lesson) { return lesson.leadsTo > 0; }
+
+bool isOpeningStory(const CourseLesson& lesson) { return lesson.leadsTo == 1; }
+
+std::vector<const CourseLesson*> storiesAndLessons() {
+    std::vector<const CourseLesson*> all;
+    for (const CourseLesson& lesson : courseLessons()) {
+        for (const CourseLesson& story : courseStories())
+            if (story.leadsTo == lesson.number) all.push_back(&story);
+        all.push_back(&lesson);
+    }
+    return all;
 }
 
 const CourseLesson* courseLessonOf(const std::string& file) {
@@ -130,7 +156,8 @@ const std::vector<Plan>& coursePlans() {
     const auto lesson = [](std::size_t number, const char* change = nullptr) {
         return Plan::Part{&courseLessons().at(number - 1), change};
     };
-    static const Plan::Part purpose{&courseStories().front()}, copies{&courseStories().back()};
+    const auto story = [](const std::string& name) { return Plan::Part{courseLessonOf("story-" + name + ".lab")}; };
+    static const Plan::Part purpose = story("purpose"), copies = story("copies");
     static const Plan::Part closing{
         nullptr,
         QT_TRANSLATE_NOOP("Course", "5-minute wrap-up: everyone writes down the answer that surprised them most")};
@@ -142,27 +169,33 @@ const std::vector<Plan>& coursePlans() {
     // clang-format off
     static const std::vector<Plan> plans{
         {QT_TRANSLATE_NOOP("Course", "The first hour: from nothing to locks"), 50,
-         {purpose, copies, lesson(5), lesson(6), lesson(1), lesson(4), lesson(8), lesson(11), lesson(14), lesson(16)}},
+         {purpose, copies, lesson(5), lesson(6), lesson(1), lesson(4), lesson(8), lesson(11), lesson(14), lesson(16)}, "first-hour"},
+        {QT_TRANSLATE_NOOP("Course", "The second hour: from ZAB to CAP"), 55,
+         {story("zab"), story("election"), lesson(2), lesson(9), lesson(10), lesson(12), story("registry"), lesson(13), lesson(15), lesson(17), story("cap")}, "second-hour"},
         {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {purpose, copies, lesson(2), lesson(5), lesson(8), lesson(11), lesson(16), closing}},
         {QT_TRANSLATE_NOOP("Course", "90 minutes: nine lessons"), 90, {purpose, copies, lesson(1), lesson(2), lesson(5), lesson(8), lesson(10), pause, lesson(11), lesson(14), lesson(16), lesson(18), wish, closing}},
         {QT_TRANSLATE_NOOP("Course", "One week of self-study: all lessons"), 0,
-         {{nullptr, QT_TRANSLATE_NOOP("Course", "Day 1")}, purpose, copies, lesson(1), lesson(2), lesson(3),
+         {{nullptr, QT_TRANSLATE_NOOP("Course", "Day 1")}, purpose, copies, lesson(1), story("election"), lesson(2), lesson(3),
           lesson(2, QT_TRANSLATE_NOOP("Course", "Modify lesson 2: give S3 the same log as S1. Who becomes the leader now?")),
           {nullptr, QT_TRANSLATE_NOOP("Course", "Day 2")}, lesson(4), lesson(5), lesson(6), lesson(7),
           lesson(5, QT_TRANSLATE_NOOP("Course", "Modify lesson 5: make S2's disk slow as well. When does C1 get its reply?")),
-          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 3")}, lesson(8), lesson(9), lesson(10),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 3")}, lesson(8), story("zab"), lesson(9), lesson(10),
           lesson(8, QT_TRANSLATE_NOOP("Course", "Modify lesson 8: cut S1-S3 instead of S2-S3. Who becomes the leader now?")),
-          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 4")}, lesson(11), lesson(12), lesson(13),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 4")}, lesson(11), lesson(12), story("registry"), lesson(13),
           lesson(13, QT_TRANSLATE_NOOP("Course", "Modify lesson 13: close C1 instead of crashing it. How long does /here last?")),
           {nullptr, QT_TRANSLATE_NOOP("Course", "Day 5")}, lesson(14), lesson(15), lesson(16), lesson(17),
           lesson(14, QT_TRANSLATE_NOOP("Course", "Modify lesson 14: have C2 read with a watch before the delete. Is it notified?")),
-          {nullptr, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own")}, lesson(18), lesson(19), lesson(20)}},
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own")}, story("cap"), lesson(18), lesson(19), lesson(20)}},
     };
     // clang-format on
     return plans;
 }
 
-const Plan& firstHour() { return coursePlans().front(); }
+std::span<const Plan> coursePaths() { return std::span(coursePlans()).first(2); }
+
+const Plan& firstHour() { return coursePaths().front(); }
+
+const Plan& secondHour() { return coursePaths().back(); }
 
 QString courseText(const char* text) { return QCoreApplication::translate("Course", text); }
 

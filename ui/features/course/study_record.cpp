@@ -97,11 +97,11 @@ private:
     bool m_isChanged = false;
 };
 
-QString placeKey() { return studyKey(QStringLiteral("first-hour"), "place"); }
+QString placeKey(const Plan& path) { return studyKey(QLatin1String(path.pathId), "place"); }
 
 /// It is stored by the lesson's id, such as "lessons/zxid 3", so it outlasts a change of the order.
-std::optional<StudyRecord::Place> placeFromText(const QString& text) {
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
+std::optional<StudyRecord::Place> placeFromText(const Plan& path, const QString& text) {
+    const std::vector<const CourseLesson*> stops = path.stops();
     if (text == u"end") return StudyRecord::Place{stops.size()};
     for (std::size_t i = 0; i < stops.size(); ++i)
         if (TextIds::idOfScript(stops[i]->path) == text.section(u' ', 0, 0))
@@ -119,7 +119,9 @@ bool isBetterThanStored(const QJsonObject& fields, const QString& id, const QSet
     if (fields.contains(u"moves"))
         return own("moves").toInt() <= 0 ||
                (theirs("moves").toInt() > 0 && theirs("moves").toInt() < own("moves").toInt());
-    if (fields.contains(u"place")) return placeFromText(theirs("place")) > placeFromText(own("place"));
+    for (const Plan& path : coursePaths())
+        if (id == QLatin1String(path.pathId))
+            return placeFromText(path, theirs("place")) > placeFromText(path, own("place"));
     if (fields.contains(u"day")) return theirs("day") > own("day");
     return own("said").isEmpty();
 }
@@ -171,22 +173,37 @@ std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
     return items;
 }
 
+std::vector<StudyRecord::Item> StudyRecord::wrongOn(const Plan& path) {
+    std::vector<Item> items;
+    for (const CourseLesson* lesson : path.stops())
+        for (const CourseLesson::Asked& question : lesson->questions)
+            if (resultOf(question.text) == Result::Wrong) items.push_back({lesson, &question});
+    return items;
+}
+
 void StudyRecord::noteFinished(const CourseLesson& lesson) { StudySettings().store(finishedKeyOf(lesson), true); }
 
 bool StudyRecord::isFinished(const CourseLesson& lesson) {
     return StudySettings().value(finishedKeyOf(lesson)).toBool() || count(lesson, Result::NotAsked) == 0;
 }
 
-void StudyRecord::notePlace(Place place) {
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
+void StudyRecord::notePlace(const Plan& path, Place place) {
+    const std::vector<const CourseLesson*> stops = path.stops();
     QString text = QStringLiteral("end");
     if (place.stop < stops.size())
         text = TextIds::idOfScript(stops[place.stop]->path) + u' ' + QString::number(place.caption);
-    StudySettings().store(placeKey(), text);
+    StudySettings().store(placeKey(path), text);
 }
 
-std::optional<StudyRecord::Place> StudyRecord::place() {
-    return placeFromText(StudySettings().value(placeKey()).toString());
+std::optional<StudyRecord::Place> StudyRecord::place(const Plan& path) {
+    return placeFromText(path, StudySettings().value(placeKey(path)).toString());
+}
+
+bool StudyRecord::isFinished(const Plan& path) { return place(path).value_or(Place()).stop == path.stops().size(); }
+
+const Plan& StudyRecord::currentPath() {
+    const bool isInSecond = place(secondHour()) && !isFinished(secondHour());
+    return isInSecond || isFinished(firstHour()) ? secondHour() : firstHour();
 }
 
 void StudyRecord::noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode) {

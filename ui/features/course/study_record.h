@@ -32,7 +32,7 @@ public:
         const CourseLesson* lesson = nullptr;
         const CourseLesson::Asked* question = nullptr;
     };
-    /// Where the student is in the first hour.
+    /// Where the student is on a path.
     struct Place {
         std::size_t stop = 0;  ///< from 0; the number of stops once all are done
         int caption = 1;       ///< among the stop's captions, from 1
@@ -48,12 +48,17 @@ public:
     static int count(const CourseLesson& lesson, Result result);
     /// What was answered wrongly, in the order of the course; with a date only what is due by then.
     static std::vector<Item> wrong(QDate dueBy = {});
+    /// What was answered wrongly at the stops of the path, in their order.
+    static std::vector<Item> wrongOn(const Plan& path);
     static void noteFinished(const CourseLesson& lesson);
     /// It was played to its end, or all of its questions were answered.
     static bool isFinished(const CourseLesson& lesson);
-    static void notePlace(Place place);
+    static void notePlace(const Plan& path, Place place);
     /// None if the student has not begun.
-    static std::optional<Place> place();
+    static std::optional<Place> place(const Plan& path);
+    static bool isFinished(const Plan& path);
+    /// The path with which the student should go on: the latest that is under way, or else the first unfinished one.
+    static const Plan& currentPath();
     /// The win with the fewest moves is kept.
     static void noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode);
     /// Empty if it has not been won.

@@ -313,17 +313,19 @@ WebBody indexBody() {
                 "Each lesson asks you to predict what a ZooKeeper ensemble will do, and then shows you step by step.")) +
         webElement("h2", ExportText::tr("Lessons"));
     for (const CourseLesson& story : courseStories())
-        out += QStringLiteral("<p>%1</p>\n").arg(webLink(lessonText(story.title), pageOfShipped(story.path)));
+        if (isOpeningStory(story))
+            out += QStringLiteral("<p>%1</p>\n").arg(webLink(lessonText(story.title), pageOfShipped(story.path)));
     out += QStringLiteral("<p>%1</p>\n")
                .arg(webLink(lessonText(introduction.script->title),
                             pageOfShipped(QString::fromStdString(introduction.name))));
     int topic = -1;
-    for (const CourseLesson& lesson : courseLessons()) {
-        if (std::exchange(topic, lesson.topic) != lesson.topic)
+    for (const CourseLesson* lesson : storiesAndLessons()) {
+        if (isOpeningStory(*lesson)) continue;
+        if (std::exchange(topic, lesson->topic) != lesson->topic)
             out += webElement("h3", courseText(courseTopics().at(static_cast<std::size_t>(topic))));
-        out += QStringLiteral("<p>%1</p>\n")
-                   .arg(webLink(ExportText::tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)),
-                                pageOfShipped(lesson.path)));
+        QString title = lessonText(lesson->title);
+        if (!isStory(*lesson)) title = ExportText::tr("%1. %2").arg(lesson->number).arg(title);
+        out += QStringLiteral("<p>%1</p>\n").arg(webLink(title, pageOfShipped(lesson->path)));
     }
     out += webElement("h2", ExportText::tr("Study guide"));
     GuideTopic last = GuideTopic::Count_;

@@ -8,7 +8,7 @@
 #include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
-#include "ui/widgets/questions/first_hour_path.h"
+#include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/branch_words.h"
@@ -205,7 +205,7 @@ void DocumentActions::recover() {
     m_orphans.erase(m_orphans.begin());
     nameShippedLesson(orphan.document);
     m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.knownAt);
-    m_shell.part<FirstHourPath>().rejoinIfAtStop();
+    m_shell.part<StudyPath>().rejoinIfAtStop();
     const auto discard = [this, orphan](const QByteArray&) {
         if (m_journal->works()) orphan.discard();
     };

@@ -7,6 +7,7 @@
 #include "ui/widgets/home/home_card.h"
 #include "ui/widgets/home/live_picture.h"
 #include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
@@ -131,7 +132,10 @@ QLayout* HomePage::makeWays() {
     auto* column = new QVBoxLayout;
     m_ways = column;
     column->setSpacing(8);
-    column->addWidget(m_path = cardFor("path"));
+    column->addWidget(m_path = new HomeCard(m_shell.bench.appearance));
+    m_path->setObjectName(QStringLiteral("path"));
+    connect(m_path, &QAbstractButton::clicked, this,
+            [this] { m_shell.part<StudyPath>().resume(StudyRecord::currentPath()); });
     m_path->setPrimary(true);
     column->addWidget(m_tour = cardFor("lesson.0"));
     column->addWidget(m_challenges = cardFor("challenge.continue"));
@@ -245,16 +249,21 @@ void HomePage::refresh() {
 }
 
 void HomePage::showPath() {
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
-    const std::optional<StudyRecord::Place> place = StudyRecord::place();
-    if (!place)
-        m_path->setTexts(tr("Start here: the first hour"),
-                         tr("New to ZooKeeper? %1 stops, about %2 minutes").arg(stops.size()).arg(firstHour().minutes));
-    else if (place->stop < stops.size())
+    const Plan& path = StudyRecord::currentPath();
+    const std::vector<const CourseLesson*> stops = path.stops();
+    const std::optional<StudyRecord::Place> place = StudyRecord::place(path);
+    const bool isFirst = &path == &firstHour();
+    if (StudyRecord::isFinished(path)) m_path->setTexts(tr("Both hours  ✓"), tr("See what you have learned"));
+    else if (place)
         m_path->setTexts(
-            tr("Continue the first hour"),
+            isFirst ? tr("Continue the first hour") : tr("Continue the second hour"),
             tr("%1 of %2: %3").arg(place->stop + 1).arg(stops.size()).arg(lessonText(stops[place->stop]->title)));
-    else m_path->setTexts(tr("The first hour  ✓"), tr("See what you have learned"));
+    else if (isFirst)
+        m_path->setTexts(tr("Start here: the first hour"),
+                         tr("New to ZooKeeper? %1 stops, about %2 minutes").arg(stops.size()).arg(path.minutes));
+    else
+        m_path->setTexts(tr("Next: the second hour"),
+                         tr("From ZAB to CAP: %1 stops, about %2 minutes").arg(stops.size()).arg(path.minutes));
 }
 
 void HomePage::showLessons() {
@@ -272,9 +281,9 @@ void HomePage::showLessons() {
     m_done->setText(doneText([](const CourseLesson&) { return true; }));
     m_done->setToolTip(m_shell.actions.action("study.progress").toolTip());
     m_done->setVisible(hasBegun);
-    // Continue is hidden during the first hour, so that the student has only one next step.
-    const std::optional<StudyRecord::Place> place = StudyRecord::place();
-    m_continue->setVisible(next && hasBegun && (!place || place->stop >= firstHour().stops().size()));
+    // Continue is hidden during the two hours, so that the student has only one next step.
+    const bool hasTakenPath = StudyRecord::place(firstHour()) || StudyRecord::place(secondHour());
+    m_continue->setVisible(next && hasBegun && (!hasTakenPath || StudyRecord::isFinished(StudyRecord::currentPath())));
     if (next) m_continue->setText(tr("Continue with lesson %1").arg(next->number));
     const QAction& study = m_shell.actions.action("study");
     m_studies->setText(study.text());

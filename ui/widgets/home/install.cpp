@@ -9,7 +9,6 @@ namespace zab {
 void installHome(Shell& shell) {
     auto* page = new HomePage(shell);
     shell.frame.setHome(page);
-    shell.frame.setPathEnd(new PathEndPage(shell));
     shell.actions.add(
         {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
             shell.bench.client.post(Pause{});
@@ -26,6 +25,7 @@ void installHome(Shell& shell) {
          .tip = QT_TRANSLATE_NOOP("Shell", "Five running servers that you can write to, crash, and watch step by step"),
          .menu = {"file", 1}},
         [page] { page->openSandbox(); });
+    shell.frame.setPathEnd(new PathEndPage(shell));
 }
 
 }  // namespace zab

@@ -2,12 +2,12 @@
 // Lessons, their questions, and studying alone.
 #include "ui/features/course/poll.h"
 #include "ui/widgets/playback/caption_bar.h"
-#include "ui/widgets/questions/first_hour_path.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/option_row.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/widgets/questions/question_actions.h"
 #include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/property_words.h"
@@ -62,7 +62,7 @@ void installQuestions(Shell& shell) {
     shell.part<CaptionBar>().setOptions(new OptionRow(shell, *poll, *actions, *study));
     auto* lessons = new LessonMenus(shell, *study);
     new PlanMenus(shell, *lessons, *study);
-    new FirstHourPath(shell, *lessons, *study);
+    new StudyPath(shell, *lessons, *study);
 
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",

@@ -59,28 +59,23 @@ void LessonMenus::addLessons() {
     const auto tourLabel = [this] { return isFinished(courseTour()) ? tr("Take the tour  ✓") : tr("Take the tour"); };
     actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons.start", 20}},
                 [this] { open(courseTour()); });
-    for (const CourseLesson& story : courseStories())
-        actions.add({.id = actionOf(story),
-                     .label = [&story] { return lessonText(story.title); },
-                     .menu = {"lessons.start", 10},
-                     .isSearchable = false},
-                    [this, &story] { open(story); });
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic)
         actions.addMenu({menuOfTopic(topic),
                          [topic] { return courseText(courseTopics()[static_cast<std::size_t>(topic)]); },
                          {"lessons", 10}});
-    for (const CourseLesson& lesson : courseLessons()) {
-        const auto label = [this, &lesson] {
-            return (isFinished(lesson) ? tr("%1. %2  ✓") : tr("%1. %2"))
-                .arg(lesson.number)
-                .arg(lessonText(lesson.title));
+    for (const CourseLesson* lesson : storiesAndLessons()) {
+        const auto label = [this, lesson] {
+            QString title = lessonText(lesson->title);
+            if (!isStory(*lesson)) title = tr("%1. %2").arg(lesson->number).arg(title);
+            return isFinished(*lesson) ? title + QStringLiteral("  ✓") : title;
         };
-        actions.add({.id = actionOf(lesson),
+        const bool hasKey = !isStory(*lesson) && lesson->number <= 9;
+        actions.add({.id = actionOf(*lesson),
                      .label = label,
-                     .keys = lesson.number <= 9 ? "Ctrl+" + std::to_string(lesson.number) : "",
-                     .menu = {menuOfTopic(lesson.topic)},
+                     .keys = hasKey ? "Ctrl+" + std::to_string(lesson->number) : "",
+                     .menu = {isOpeningStory(*lesson) ? "lessons.start" : menuOfTopic(lesson->topic), 10},
                      .isSearchable = false},
-                    [this, &lesson] { open(lesson); });
+                    [this, lesson] { open(*lesson); });
     }
 }
 
@@ -90,7 +85,7 @@ std::string LessonMenus::actionOf(const CourseLesson& lesson) {
 }
 
 void LessonMenus::open(const CourseLesson& lesson) {
-    if (m_plan == &firstHour()) setPlan(nullptr);
+    if (path()) setPlan(nullptr);
     openInPlan(lesson);
 }
 
@@ -105,17 +100,17 @@ void LessonMenus::setPlan(const Plan* plan) {
 const CourseLesson* LessonMenus::neighbor(int places) const {
     std::vector<const CourseLesson*> order = m_plan ? m_plan->stops() : std::vector<const CourseLesson*>();
     if (std::ranges::count(order, m_last) == 0) {
-        // The stories lead to the first lesson, as the tour does.
         order = {&courseTour()};
-        if (m_last && isStory(*m_last)) order = {&courseStories().front(), &courseStories().back()};
         for (const CourseLesson& lesson : courseLessons()) order.push_back(&lesson);
+        // A story leads to its lesson, but a numbered lesson leads to the next number.
+        if (m_last && isStory(*m_last)) order = storiesAndLessons();
     }
     const auto at = (m_last ? std::ranges::find(order, m_last) - order.begin() : -1) + places;
     return at >= 0 && at < std::ssize(order) ? order[static_cast<std::size_t>(at)] : nullptr;
 }
 
 const CourseLesson* LessonMenus::following() const {
-    const bool skipsFinished = m_study.isAlone() && m_plan != &firstHour() && m_last && !isStory(*m_last);
+    const bool skipsFinished = m_study.isAlone() && !path() && m_last && !isStory(*m_last);
     return skipsFinished ? nextUnfinished(m_last->number) : neighbor(1);
 }
 
@@ -153,10 +148,10 @@ void LessonMenus::followRun() {
     }
     UserMessage message{"lesson", {}};
     // For a newcomer, the last caption is the takeaway, and Next leads on.
-    const bool leadsOn = m_plan == &firstHour() || (lesson && isStory(*lesson));
+    const bool leadsOn = path() || (lesson && isStory(*lesson));
     if (hasEnded && !state.isPresenting() && !state.isHome && !(lesson && leadsOn)) {
         message = endOfLesson(lesson);
-    } else if (m_study.hasRepeated() && !state.isHome) {
+    } else if (m_study.hasRepeated() && !state.isHome && !state.isOnPath) {
         message.text = tr("That was a question you missed earlier.");
         offerRepeat(message, false);
         if (const CourseLesson* next = nextUnfinished())

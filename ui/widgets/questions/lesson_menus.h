@@ -26,11 +26,13 @@ public:
     const CourseLesson* nextUnfinished(int after = 0) const;
     /// Returns the id of the action that opens the lesson.
     static std::string actionOf(const CourseLesson& lesson);
-    /// Opens the lesson at its first caption. Doing so leaves the first hour, but keeps any other plan.
+    /// Opens the lesson at its first caption. Doing so leaves a path, but keeps any other plan.
     void open(const CourseLesson& lesson);
     /// Next lesson and Previous lesson follow the plan while one of its lessons is open. nullptr: all lessons.
     void setPlan(const Plan* plan);
     const Plan* plan() const { return m_plan; }
+    /// The plan, if it is one of the two hours; otherwise nullptr.
+    const Plan* path() const { return m_plan && m_plan->pathId ? m_plan : nullptr; }
     /// Opens the lesson without leaving the plan. `caption` counts from 1.
     void openInPlan(const CourseLesson& lesson, int caption = 1);
     /// The lesson whose own run is shown at its end; nullptr if there is none.

@@ -13,7 +13,7 @@ namespace zab {
 struct WindowState {
     bool isHome = false;     ///< a page is shown instead of the run: Home, or one of the next two
     bool isGuide = false;    ///< that page is the study guide
-    bool isPathEnd = false;  ///< that page ends the first hour
+    bool isPathEnd = false;  ///< that page ends a path
     bool isEntryPicked =
         false;              ///< The user has picked the study guide's entry, which is no longer just a search result.
     bool presents = false;  ///< The user has chosen Present; see isPresenting().
@@ -25,8 +25,8 @@ struct WindowState {
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
-    bool isOnPath = false;           ///< The lesson is a stop of the first hour.
-    bool isStory = false;            ///< The lesson is one of the two stories, on the path or not.
+    bool isOnPath = false;           ///< The lesson is a stop of the first or the second hour.
+    bool isStory = false;            ///< The lesson is a story, on a path or not.
     bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting
     bool hasQuestion = false;

@@ -4,6 +4,7 @@
 
 #include "ui/words/glossary/glossary.h"
 
+#include <QFile>
 #include <QMap>
 #include <QRegularExpression>
 #include <QStringList>
@@ -19,36 +20,18 @@ struct Screen {
     QStringList controls;
 };
 
-/// The words with which a caption says what a term means. A mere use of the term is no introduction.
-inline const QMap<QString, QString>& introductions() {
-    static const QMap<QString, QString> phrases = {
-        {"client", "The programs are its clients"},
-        {"znode", "Such a named value is a znode"},
-        {"watch", "That request is a watch"},
-        {"session", "That keeps its session open"},
-        {"ephemeral", "ephemeral: the znode lasts only as long as"},
-        {"ensemble", "several servers, an ensemble"},
-        {"leader", "the leader, puts all changes in order"},
-        {"follower", "The others are followers"},
-        {"quorum", "That many is a quorum"},
-        {"election", "for a new one: an election"},
-        {"log", "its log, a file on its disk"},
-        {"proposal", "That message is a PROPOSAL"},
-        {"ack", "an ACK, an acknowledgment"},
-        {"commit", "commits: the write is final"},
-        {"fifo", "FIFO: first in, first out"},
-        {"tree", "its tree: the znodes that clients read"},
-        {"vote", "They vote for a new one"},
-        {"myid", "id (the number in its name)"},
-        {"zxid", "That number is its zxid"},
-        {"epoch", "the epoch, which numbers the leader's term"},
-        {"stale", "stale: out of date"},
-        {"sync", "can send a sync first. It goes to the leader and back"},
-        {"lock", "A lock lets clients take turns"},
-        {"sequential", "sequential: ZooKeeper adds a rising number"},
-        {"herd", "Waking them all would be the herd effect"},
-    };
-    return phrases;
+struct Introduction {
+    QString stop, term, phrase;
+};
+
+inline QList<Introduction> introductions() {
+    QFile file(QStringLiteral(ZAB_SOURCE_DIR "/tests/ui/widgets/questions/introductions.tsv"));
+    if (!file.open(QIODevice::ReadOnly | QIODevice::Text)) qFatal("%s is missing", qPrintable(file.fileName()));
+    QList<Introduction> all;
+    for (const QString& line : QString::fromUtf8(file.readAll()).split('\n'))
+        if (const QStringList fields = line.split('\t'); fields.size() == 3)
+            all.push_back({fields[0], fields[1], fields[2]});
+    return all;
 }
 
 /// The glossary's terms in the text, and the names from the protocol that it does not have, such as LOOKING or
@@ -56,7 +39,7 @@ inline const QMap<QString, QString>& introductions() {
 inline QSet<QString> termsOf(QString text) {
     static const QRegularExpression everydayWords(QStringLiteral(R"(ZooKeeper( \d\.\d)?|HBase|\b(OK|HOLDS|LEADS)\b)"));
     static const QRegularExpression zxid(QStringLiteral(R"((?<![\d.])\d\.\d+(?!\d| ?(m?s\b|秒|毫秒)))"));
-    static const QRegularExpression name(QStringLiteral(R"(\b([A-Z_]{3,}|[A-Za-z][a-z]+[A-Z]\w+|fsync\w*|pings?)\b)"));
+    static const QRegularExpression name(QStringLiteral(R"(\b([A-Z_]{3,}|[A-Za-z][a-z]+[A-Z]\w+|fsync\w*)\b)"));
     text.remove(everydayWords);
     QSet<QString> found;
     for (const TermUse& use : termsIn(text)) found << use.term->id;
@@ -66,14 +49,17 @@ inline QSet<QString> termsOf(QString text) {
     return found;
 }
 
-/// For each term that is introduced, the index of its screen.
+/// For each term that is introduced, the index of its screen, or -1 if an earlier stop has introduced it.
 using Introduced = QMap<QString, qsizetype>;
 
-inline Introduced introducedOn(const QList<Screen>& screens) {
+inline Introduced introducedOn(const QList<Screen>& screens, const QStringList& earlierStops = {}) {
     Introduced places;
-    for (qsizetype i = screens.size() - 1; i >= 0; --i)
-        for (const auto& [term, phrase] : introductions().asKeyValueRange())
-            if (screens[i].caption.contains(phrase)) places[term] = i;
+    for (const Introduction& one : introductions()) {
+        const auto first =
+            std::ranges::find_if(screens, [&](const Screen& s) { return s.caption.contains(one.phrase); });
+        if (earlierStops.contains(one.stop)) places[one.term] = -1;
+        else if (first != screens.end()) places[one.term] = first - screens.begin();
+    }
     return places;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/questions/first_hour_path.h"
+#include "ui/widgets/questions/study_path.h"
 
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/questions/lesson_menus.h"
@@ -8,48 +8,81 @@
 
 namespace zab {
 
-FirstHourPath::FirstHourPath(Shell& shell, LessonMenus& lessons, StudyMode& study)
+StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study)
     : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
     shell.actions.add({.id = "path",
                        .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
                        .menu = {"lessons.start", 0}},
-                      [this] { resume(); });
+                      [this] { resume(firstHour()); });
+    shell.actions.add({.id = "path.second",
+                       .label = QT_TRANSLATE_NOOP("Shell", "The second hour"),
+                       .tip = QT_TRANSLATE_NOOP(
+                           "Shell", "Starts or continues the path through ZAB, elections, real commands, and CAP"),
+                       .menu = {"lessons.start", 1}},
+                      [this] { resume(secondHour()); });
     shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
-    connect(&shell, &Shell::refreshed, this, &FirstHourPath::followRun);
+    connect(&shell, &Shell::refreshed, this, &StudyPath::followRun);
 }
 
-void FirstHourPath::resume() {
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
-    const StudyRecord::Place place = StudyRecord::place().value_or(StudyRecord::Place());
-    if (place.stop >= stops.size()) return showEnd();
-    m_lessons.setPlan(&firstHour());
+void StudyPath::resume(const Plan& path) {
+    if (StudyRecord::isFinished(path)) showEnd(path);
+    else open(path, StudyRecord::place(path).value_or(StudyRecord::Place()));
+}
+
+void StudyPath::open(const Plan& path, StudyRecord::Place place) {
+    m_lessons.setPlan(&path);
     m_study.setOnUnlessChosen();
     m_noted.reset();
-    m_lessons.openInPlan(*stops[place.stop], place.caption);
+    m_retries.clear();
+    m_lessons.openInPlan(*path.stops().at(place.stop), place.caption);
 }
 
-void FirstHourPath::rejoin() {
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
-    const std::optional<StudyRecord::Place> place = StudyRecord::place();
+void StudyPath::retryMissed(const Plan& path) {
+    m_lessons.setPlan(&path);
+    m_retries = StudyRecord::wrongOn(path);
+    retry(0);
+}
+
+void StudyPath::retry(std::size_t index) {
+    m_retried = index;
+    if (index < m_retries.size()) m_study.study(*m_retries[index].lesson, m_retries[index].question);
+    else showEnd(*m_lessons.path());
+}
+
+bool StudyPath::isRetrying() const {
+    const std::optional<std::size_t> stop = shownStop();
+    return stop && m_retried < m_retries.size() && m_lessons.path()->stops()[*stop] == m_retries[m_retried].lesson;
+}
+
+QString StudyPath::placeText(std::size_t stop) const {
+    if (isRetrying()) return tr("Question %1 of %2").arg(m_retried + 1).arg(m_retries.size());
+    return tr("%1 of %2").arg(stop + 1).arg(m_lessons.path()->stops().size());
+}
+
+void StudyPath::rejoin() {
     const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
-    if (!place || place->stop >= stops.size() || !opened || !opened->script) return;
-    if (courseLessonOf(opened->script->file) != stops[place->stop]) return;
-    m_lessons.setPlan(&firstHour());
-    m_study.setOnUnlessChosen();
+    if (!opened || !opened->script) return;
+    for (const Plan& path : coursePaths()) {
+        const std::optional<StudyRecord::Place> place = StudyRecord::place(path);
+        if (!place || StudyRecord::isFinished(path)) continue;
+        if (courseLessonOf(opened->script->file) != path.stops()[place->stop]) continue;
+        m_lessons.setPlan(&path);
+        m_study.setOnUnlessChosen();
+    }
 }
 
-std::optional<std::size_t> FirstHourPath::shownStop() const { return stopOf(m_shell.progress().branch); }
+std::optional<std::size_t> StudyPath::shownStop() const { return stopOf(m_shell.progress().branch); }
 
-std::optional<std::size_t> FirstHourPath::stopOf(const BranchInfo& branch) const {
-    if (m_lessons.plan() != &firstHour() || !branch.script || branch.id != BranchInfo::kLesson) return std::nullopt;
-    const std::vector<const CourseLesson*> stops = firstHour().stops();
+std::optional<std::size_t> StudyPath::stopOf(const BranchInfo& branch) const {
+    if (!m_lessons.path() || !branch.script || branch.id != BranchInfo::kLesson) return std::nullopt;
+    const std::vector<const CourseLesson*> stops = m_lessons.path()->stops();
     const auto stop = std::ranges::find(stops, courseLessonOf(branch.script->file));
     if (stop == stops.end() || m_shell.mode.state().isRunOfGuide) return std::nullopt;
     return static_cast<std::size_t>(stop - stops.begin());
 }
 
-void FirstHourPath::followRun() {
+void StudyPath::followRun() {
     if (!m_shell.mode.state().isHome) m_shell.mode.set(&WindowState::isPathEnd, false);
     if (m_shell.isOpening()) return;
     const Progress& progress = m_shell.progress();
@@ -58,12 +91,13 @@ void FirstHourPath::followRun() {
     const CourseLesson* lesson = progress.branch.script ? courseLessonOf(progress.branch.script->file) : nullptr;
     m_shell.mode.set(&WindowState::isOnPath, stop.has_value());
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
-    m_shell.frame.setPlace(stop ? tr("%1 of %2").arg(*stop + 1).arg(firstHour().stops().size()) : QString());
+    m_shell.frame.setPlace(stop ? placeText(*stop) : QString());
     offerWayBack();
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
-    StudyRecord::notePlace(place);
+    // A student who looks at a stop again has still finished the path.
+    if (!StudyRecord::isFinished(*m_lessons.path())) StudyRecord::notePlace(*m_lessons.path(), place);
     // The drawer has explained one answer. At the next caption, it would only fill with terms that are still to come.
     const bool explainsAnswer = progress.asking && progress.asking->stage == Asking::Stage::Revealed;
     if (m_shell.mode.layout().isQuiet && m_shell.mode.state().sideDrawer == "details" && !explainsAnswer)
@@ -71,7 +105,7 @@ void FirstHourPath::followRun() {
 }
 
 // The whole window comes as a shock to a newcomer who has clicked one power button.
-void FirstHourPath::offerWayBack() {
+void StudyPath::offerWayBack() {
     const WindowState& state = m_shell.mode.state();
     const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
     const bool hasStrayed = m_shell.progress().branch.parent == BranchInfo::kLesson && opened && stopOf(*opened);
@@ -86,25 +120,36 @@ void FirstHourPath::offerWayBack() {
 }
 
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.
-bool FirstHourPath::leaveEndedLesson() {
-    if (!m_lessons.endedLesson() || m_shell.bench.feed.waits()) return false;
+bool StudyPath::leaveEndedLesson() {
+    if (m_shell.bench.feed.waits()) return false;
+    if (isRetrying() && m_study.hasRepeated()) {
+        retry(m_retried + 1);
+        return true;
+    }
+    if (!m_lessons.endedLesson()) return false;
     if (m_shell.mode.state().isPresenting() && !m_lessons.plan()) return false;
     if (m_shell.mode.state().isRunOfGuide) return false;
     const CourseLesson* next = m_lessons.following();
     if (next) {
         m_lessons.openInPlan(*next);
     } else if (shownStop()) {
-        StudyRecord::notePlace({firstHour().stops().size()});
-        showEnd();
+        const Plan& path = *m_lessons.path();
+        StudyRecord::notePlace(path, {path.stops().size()});
+        showEnd(path);
+    } else if (m_study.isAlone()) {
+        m_shell.actions.action("home").trigger();
     }
-    return next || m_shell.mode.state().isPathEnd;
+    return next || m_shell.mode.state().isHome;
 }
 
-void FirstHourPath::showEnd() {
+void StudyPath::showEnd(const Plan& path) {
+    m_ended = &path;
+    m_retries.clear();
     m_shell.mode.set(&WindowState::isGuide, false);
     // Home first, because followRun() takes the page back while a run is shown.
     m_shell.mode.set(&WindowState::isHome, true);
     m_shell.mode.set(&WindowState::isPathEnd, true);
+    m_shell.refresh();
 }
 
 }  // namespace zab

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Leads a newcomer through the first and the second hour, and remembers the place in each. At the end of any lesson, it
+// lets Next open what follows.
+#pragma once
+
+#include "ui/features/course/study_record.h"
+
+#include <QObject>
+
+namespace zab {
+
+class LessonMenus;
+class Shell;
+class StudyMode;
+struct BranchInfo;
+
+class StudyPath : public QObject {
+    Q_OBJECT
+public:
+    StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study);
+
+    /// Opens the place at which the student left off.
+    void resume(const Plan& path);
+    void open(const Plan& path, StudyRecord::Place place);
+    /// Asks the path's missed questions again, one after the other, and then returns to its last page.
+    void retryMissed(const Plan& path);
+    /// The path whose last page is shown, or was shown last.
+    const Plan& endedPath() const { return *m_ended; }
+    /// The journal stores a lesson but not its plan. If the run being opened is the student's current stop, its
+    /// path resumes there.
+    void rejoinIfAtStop() { m_mayRejoin = true; }
+
+private:
+    /// The stop whose own run is shown, from 0.
+    std::optional<std::size_t> shownStop() const;
+    std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
+    void rejoin();
+    void followRun();
+    void offerWayBack();
+    bool leaveEndedLesson();
+    bool isRetrying() const;
+    void retry(std::size_t index);
+    QString placeText(std::size_t stop) const;
+    void showEnd(const Plan& path);
+
+    Shell& m_shell;
+    LessonMenus& m_lessons;
+    StudyMode& m_study;
+    std::optional<StudyRecord::Place> m_noted;
+    const Plan* m_ended = &firstHour();
+    std::vector<StudyRecord::Item> m_retries;
+    std::size_t m_retried = 0;  ///< This is the index of the question that is open.
+    bool m_mayRejoin = false;
+};
+
+}  // namespace zab
