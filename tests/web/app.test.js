@@ -18,6 +18,37 @@ const drop = (tab, name, content) => tab.page.evaluate((fileName, base64) => {
 }, name, Buffer.from(content).toString("base64"));
 
 inBrowsers((test) => {
+    test("the lecturer chooses a topic, and writes an answer", async (visit) => {
+        const tab = await visit.open();
+        await tab.click("sandbox.open");
+        await tab.rest();
+        await tab.hurry();
+        for (const target of ["lock", ["power", 5], "run.play"]) {
+            const before = await tab.state();
+            await tab.click(target);
+            await tab.until((state) => state.step > before.step);
+            await tab.rest();
+        }
+        await tab.click("topic.sessions");
+        await tab.until((state) => state.caption.startsWith("The sessions of C1, C2, and C3 survived"));
+        await tab.press("Shift+T");
+        await tab.until((state) => state.caption.startsWith("C1 still holds /lock") && state.view === "locks");
+
+        const answer = "Yes, <b>it</b> does.";
+        await tab.click("topic.edit");
+        await until(() => tab.page.evaluate(() => document.activeElement.inputMode === "text"), "the editor");
+        await tab.page.keyboard.type("Does the lock survive?");
+        await tab.press("Tab");
+        await tab.press("Control+a");
+        await tab.page.keyboard.type(answer);
+        await tab.press("Enter");
+        await tab.until((state) => state.caption === answer);
+        const isJournaled = (text) => localStorage.keys().some((key) => localStorage.getItem(key).includes(text));
+        await until(() => tab.page.evaluate(isJournaled, answer), "the journal");
+        await tab.reload();
+        await tab.until((state) => state.caption === answer);
+    });
+
     test("the first five minutes", async (visit) => {
         const tab = await visit.open();
         assert.ok((await tab.state()).isHome);
