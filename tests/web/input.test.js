@@ -77,38 +77,46 @@ inBrowsers((test) => {
         });
     }
 
-    test("the first hour works by touch on a phone, and a reload keeps the place", async (visit) => {
-        const [width, height] = [390, 780];
-        const tab = await visit.open("", { viewport: { width, height, hasTouch: true, isMobile: true } });
-        const tap = async (name) => {
-            const [x, y] = await tab.place(name);
-            assert.ok(x > 0 && x < width && y > 0 && y < height, `${name} is at ${x}, ${y}`);
-            await tab.page.touchscreen.tap(x, y);
-            await tab.drawn();
-            return tab.rest();
-        };
-        await tab.app("trigger", "speed.16×");
-        let state = await tap("path");
-        const titles = new Set();
-        for (let taps = 0, option = 0; !state.isHome; ++taps) {
-            assert.ok(taps < 400, state.caption);
-            if (!titles.has(state.title) && titles.add(state.title).size === 3) {
-                const before = await tap("run.next");
-                // A reload resumes from the journal, which is written only a few times a second.
-                const isJournaled = (step) => localStorage.keys().some((key) =>
-                    new RegExp(`played \\S+ after ${step}\\b`).test(localStorage.getItem(key)));
-                await until(() => tab.page.evaluate(isJournaled, before.step), "the journal");
-                state = await tab.reload();
-                assert.equal(state.caption, before.caption);
-                await tab.app("trigger", "speed.16×");
+    for (const [hour, stops] of [["first", 10], ["second", 11]]) {
+        test(`the ${hour} hour works by touch on a phone, and a reload keeps the place`, async (visit) => {
+            const [width, height] = [390, 780];
+            const tab = await visit.open("", { viewport: { width, height, hasTouch: true, isMobile: true } });
+            const tap = async (name) => {
+                const [x, y] = await tab.place(name);
+                assert.ok(x > 0 && x < width && y > 0 && y < height, `${name} is at ${x}, ${y}`);
+                await tab.page.touchscreen.tap(x, y);
+                await tab.drawn();
+                return tab.rest();
+            };
+            await tab.app("trigger", "speed.16×");
+            if (hour === "second") {
+                await tab.app("trigger", "path.second");
+                await tab.rest();
+                await tab.app("trigger", "home");
             }
-            const mustAnswer = state.messages.some((text) => /^(Choose an answer|Think again)/.test(text));
-            if (mustAnswer) state = await tap(`option${1 + option++ % 2}`);
-            else state = await tap(state.caption.endsWith("Turn S1 off.") ? ["power", 1] : "run.next");
-        }
-        assert.equal(titles.size, 10);
-        await tab.shows("That was the first hour");
-    });
+            let state = await tap("path");
+            const titles = new Set();
+            for (let taps = 0, option = 0; !state.isHome; ++taps) {
+                assert.ok(taps < 400, state.caption);
+                if (!titles.has(state.title) && titles.add(state.title).size === 3) {
+                    const before = await tap("run.next");
+                    // A reload resumes from the journal, which is written only a few times a second.
+                    const isJournaled = (step) => localStorage.keys().some((key) =>
+                        new RegExp(`played \\S+ after ${step}\\b`).test(localStorage.getItem(key)));
+                    await until(() => tab.page.evaluate(isJournaled, before.step), "the journal");
+                    state = await tab.reload();
+                    assert.equal(state.caption, before.caption);
+                    await tab.app("trigger", "speed.16×");
+                }
+                assert.notEqual(await tab.page.evaluate(() => document.activeElement.inputMode), "text", state.caption);
+                const mustAnswer = state.messages.some((text) => /^(Choose an answer|Think again)/.test(text));
+                if (mustAnswer) state = await tap(`option${1 + option++ % 2}`);
+                else state = await tap(state.caption.endsWith("Turn S1 off.") ? ["power", 1] : "run.next");
+            }
+            assert.equal(titles.size, stops);
+            await tab.shows(`That was the ${hour} hour`);
+        });
+    }
 
     test("an input method writes Chinese", async (visit) => {
         const tab = await visit.open("#lesson=1");
