@@ -31,7 +31,11 @@ PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
     restartClock();
 }
 
-int PlanMenus::minutesPlanned() const { return m_lessons.plan() ? m_lessons.plan()->minutes : m_lessonMinutes; }
+int PlanMenus::minutesPlanned() const {
+    // The length of a path is that of a student alone. A class also discusses and votes, so it gets the whole hour.
+    if (m_lessons.path()) return 60;
+    return m_lessons.plan() ? m_lessons.plan()->minutes : m_lessonMinutes;
+}
 
 // In a plan for studying alone, the parts between the lessons are days, and each day is a submenu.
 std::vector<MenuEntry> PlanMenus::entriesOf(const Plan& plan) {

@@ -211,7 +211,7 @@ private slots:
         const PlanMenus& plans = part<PlanMenus>();
         QMenu& menu = shell().actions.menu("plans");
         emit menu.aboutToShow();
-        menu.actions().at(1)->menu()->actions().at(0)->trigger();
+        menu.actions().at(2)->menu()->actions().at(0)->trigger();
         for (const char* number : {"story-purpose", "story-copies", "02", "05", "08", "11", "16", "16"}) {
             rest();
             QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The length that each hour states is computed from its words and its motion, on a clock that the test moves.
+#include "engine/runs/playback/playback.h"
+#include "tests/engine/script_of.h"
+#include "ui/features/course/curriculum.h"
+
+#include <QtTest>
+
+using namespace zab;
+
+class TestPathLength : public QObject {
+    Q_OBJECT
+
+    static constexpr double kWordsPerMinute = 120, kSecondsPerPicture = 5, kSecondsPerTask = 15;
+
+    static double secondsToRead(const std::string& text) {
+        return static_cast<double>(std::ranges::count(text, ' ') + 1) * 60 / kWordsPerMinute;
+    }
+    static double secondsAtRest(const Script& script) {
+        double seconds = 0;
+        for (const Statement& statement : script.statements) {
+            const Say* caption = textOf(statement);
+            if (caption) seconds += secondsToRead(caption->text) + kSecondsPerPicture;
+            if (const auto* option = cueOf<Option>(statement)) seconds += secondsToRead(option->text);
+            if ((caption && caption->asks()) || cueOf<Invitation>(statement)) seconds += kSecondsPerTask;
+        }
+        return seconds;
+    }
+    static double secondsOfMotion(const Script& script) {
+        Branches branches;
+        std::int64_t nowUs = 0;
+        Playback playback(branches, [&nowUs] { return nowUs; }, [](const Notice&) {});
+        branches.open(script);
+        playback.seekCaption(1);
+        const ScriptPlayer& player = branches.shown().player;
+        for (int caption = 1; caption < player.says(); ++caption)
+            for (playback.playToCaption(); playback.isPlaying(); playback.run()) nowUs += 16'000;
+        ZAB_CHECK(player.saysDone() == player.says());
+        return static_cast<double>(nowUs) / 1e6;
+    }
+
+private slots:
+    void eachHourStatesItsLengthToFiveMinutes() {
+        QList<int> stated, computed;
+        for (const Plan& path : coursePaths()) {
+            double rest = 0, motion = 0;
+            for (const CourseLesson* stop : path.stops()) {
+                QFile file(stop->path);
+                QVERIFY(file.open(QIODevice::ReadOnly));
+                const Script script = tests::scriptOf(file.readAll().toStdString());
+                rest += secondsAtRest(script) / 60;
+                motion += secondsOfMotion(script) / 60;
+            }
+            qInfo("%s: %.1f minutes at rest, and %.1f in motion", path.pathId, rest, motion);
+            stated << path.minutes;
+            computed << 5 * qCeil((rest + motion) / 5);
+        }
+        QCOMPARE(stated, computed);
+    }
+};
+
+QTEST_MAIN(TestPathLength)
+#include "tst_path_length.moc"
