@@ -78,6 +78,22 @@ void addReasonOfOldWatch(std::vector<ResultLine>& lines, const Lab& lab) {
         lines.push_back({{*reason}, Rank::Hidden});
 }
 
+/// That a client cannot connect does not say where its request is.
+void addQueuedRequests(std::vector<ResultLine>& lines, const Lab& lab) {
+    using enum ClauseId;
+    std::set<ClientId> stranded;
+    for (const ResultLine& line : lines)
+        if (line.isOfRequest && line.rank < Rank::Hidden && (line.clause.id == NoServer || line.clause.id == AllRefuse))
+            stranded.insert(subjectOfClause(line.clause).actor.client());
+    for (const ClientId id : stranded) {
+        const Reach reach(lab.world());
+        const Client& client = reach.client(id);
+        if (client.outgoing().empty() || client.state() == Client::State::Connected) continue;
+        lines.insert(std::ranges::upper_bound(lines, Rank::Listed, {}, &ResultLine::rank),
+                     {{clauseOf(RequestQueued, id)}, Rank::Listed});
+    }
+}
+
 std::vector<ResultLine> resultLinesOf(const Lab& lab) {
     if (!lab.experiment()) return {};
     std::vector<ResultLine> lines = lab.experiment()->lines(Reach(lab.world()), lab.services());
@@ -153,6 +169,7 @@ std::vector<ChangeLine> whatChanged(const Lab& lab) {
     std::vector<ChangeLine> lines;
     std::vector<ResultLine> found = resultLinesOf(lab);
     addReasonOfOldWatch(found, lab);
+    addQueuedRequests(found, lab);
     lines.reserve(found.size());
     for (const ResultLine& line : found)
         lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1, line.isNews, line.topic,

@@ -12,10 +12,18 @@
 namespace zab {
 namespace {
 
-/// Returns the newest verdict on the action, or nullptr if there is none yet.
+/// A recipe waits for a connection, but a single call fails with its client's next attempt to get one.
+bool isCallAboutToFail(const Verdict& verdict, const Trace& trace, EventId action) {
+    const Event* e = trace.find(action);
+    const ClauseId obstacle = verdict.clauses.front().id;
+    return verdict.isStuck && (obstacle == ClauseId::NoServer || obstacle == ClauseId::AllRefuse) && e &&
+           std::get_if<ClientCall>(trace.command(*e));
+}
+
+/// Returns the newest verdict on the action, or nullptr if there is none to stop at yet.
 const Verdict* verdictOnAction(const Trace& trace, EventId action) {
     for (const Verdict* v = trace.lastVerdict(trace.size()); v && v->event >= action; v = trace.lastVerdict(v->event))
-        if (std::ranges::count(v->actions, action) > 0) return v;
+        if (std::ranges::count(v->actions, action) > 0) return isCallAboutToFail(*v, trace, action) ? nullptr : v;
     return nullptr;
 }
 

@@ -152,6 +152,7 @@ private:
             case ClientIsFrozen: return client().frozen;
             case ClientHasCrashed: return library().state() == Client::State::Dead;
             case IsWaiting: return client().outstanding > 0;
+            case RequestQueued: return client().outgoingSize > 0 && !client().connected;
             case IsConnecting: return client().alive && !client().connected;
             case OrphanIsFirst:
             case HasOrphan:

@@ -425,7 +425,6 @@ private:
             case IsReply:
                 return is(K::ClientRequest, actor(1)) && opName(call.op()) == text(2) &&
                        m_trace.text(m_event->text) == text(3);
-            case RequestQueued: return client().outgoingSize > 0 && !client().connected;
             case RequestInFlight:
                 return is(K::ClientRequest, actor(1)) && !find(K::RequestReceived, actor(2), [&](const Event& e) {
                            return isSame(e) && e.peer == actor(1);

@@ -91,6 +91,19 @@ private slots:
         QCOMPARE(stage().size(), picture);
     }
 
+    void aReadWithoutAQuorumPlaysUntilItFails() {
+        click("write");
+        for (const int server : {1, 2, 3}) clickPower(server);
+        click("run.play");
+        click("read");
+        QVERIFY2(caption().contains("never sent (CONNECTIONLOSS)") && offered().contains("Requests"),
+                 qPrintable(caption()));
+        trigger("client.plays");
+        click("read");
+        click("topic.requests");
+        QVERIFY2(caption().contains("keeps the request in its outgoing queue"), qPrintable(caption()));
+    }
+
     void aSingleTopicHasNoButton() {
         click("write");
         click("write");

@@ -155,8 +155,6 @@ private slots:
         playAtFullSpeed();
         click("run.play");
         click("write");
-        expectAnswer("C1 cannot connect: it reaches no server that has a leader\\. No leader can be elected.*");
-        click("run.play");
         expectAnswer("C1 had no connection, so its request was never sent .*");
     }
 
