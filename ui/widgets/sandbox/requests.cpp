@@ -20,6 +20,13 @@ bool isCallAboutToFail(const Verdict& verdict, const Trace& trace, EventId actio
            std::get_if<ClientCall>(trace.command(*e));
 }
 
+/// A leader whose log has failed gives up its role only at its next tick, and the reply comes before that.
+bool isLeaderAboutToQuit(ServerId leader, const Trace& trace, EventId action) {
+    const auto endsLogging = [](const Event& e) { return e.rule == RuleId::SyncThreadEnds; };
+    return leader && trace.newest({{EventKind::Decided}, leader, trace.size(), action}, endsLogging) &&
+           !trace.newest({{EventKind::StateChanged}, leader, trace.size(), action});
+}
+
 /// Returns the newest verdict on the action, or nullptr if there is none to stop at yet.
 const Verdict* verdictOnAction(const Trace& trace, EventId action) {
     for (const Verdict* v = trace.lastVerdict(trace.size()); v && v->event >= action; v = trace.lastVerdict(v->event))
@@ -132,8 +139,12 @@ void Requests::follow() {
     const Verdict* verdict = m_shell.bench.feed.view()->holdsVerdict ? nullptr : verdictOnAction(trace, m_action);
     if (!verdict && isNew && m_plays) m_shell.bench.client.post(Play{});
     if (!verdict) return;
-    // The engine pauses by itself, except under load or with real clients.
-    if (std::exchange(m_plays, false) && m_shell.progress().playing) m_shell.bench.client.post(Pause{});
+    if (std::exchange(m_plays, false)) {
+        // The engine pauses by itself, except under load or with real clients.
+        if (m_shell.progress().playing) m_shell.bench.client.post(Pause{});
+        else if (isLeaderAboutToQuit(m_shell.bench.feed.view()->leader, trace, m_action))
+            m_shell.bench.client.post(Play{});
+    }
     offerRepair(*verdict);
 }
 

@@ -119,6 +119,15 @@ private slots:
         QCOMPARE(exported().count("the clients reconnected"), 1);
     }
 
+    void aWriteToTheLeadersFullDiskPlaysUntilTheTakeover() {
+        reopen(contentOf(ZAB_SOURCE_DIR "/tests/compat/lecture-1.1.0.lab"));
+        trigger("undo");  // The lecture ends with that write.
+        QVERIFY(view().leader == ServerId{4} && server(4).dataLogDirFull);
+        click("write");
+        QVERIFY2(caption().contains("S4's disk was full") && caption().contains("took over from S4"),
+                 qPrintable(caption()));
+    }
+
     void theKeyGoesThroughTheTopicsAndBack() {
         crashTheLeaderUnderALock();
         const QString first = caption();
