@@ -193,6 +193,19 @@ void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, cons
     answer.facts = std::move(told);
 }
 
+/// Replays keep the oldest faults that suffice. But if the cuts leave no quorum even with all servers running, they
+/// are the reason now. A crash then comes last, behind the cut that would keep its server out anyway.
+void putCutsBeforeCrashes(Answer& answer, const Explainer& q) {
+    const auto couldLead = [&q](ServerId s) { return q.isQuorumFor(s, q.linkedWith(s, q.all)); };
+    if (!Facts(Answers{answer}).has(TooFewLinked) || any(serversWith(q.all, couldLead))) return;
+    const auto crashes = std::stable_partition(answer.facts.begin(), answer.facts.end(),
+                                               [](const Fact& one) { return one.clause.id != Crashed; });
+    if (crashes == answer.facts.end()) return;
+    const ServerId down = firstOf(std::get<ServerSet>(crashes->clause.values.front()) - q.up);
+    const Facts cut = down ? q.cutOff(down, q.up).first() : Facts();
+    answer.facts.insert(crashes, cut.all().begin(), cut.all().end());
+}
+
 Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int64_t lastStep, Replays::Outcome outcome,
                                       std::vector<Answer> answers) {
     if (lab.step() != lastStep) lab.seek(lastStep);
@@ -204,7 +217,10 @@ Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int6
     const FaultSet idle = found.idle & ~directCausesIn(answers, replays.faults(), q);
     for (Answer& answer : answers) dropIdleFaults(answer, idle, replays.faults(), lab.trace());
     if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), q);
-    for (Answer& answer : answers) bringUpToDate(q, answer);
+    for (Answer& answer : answers) {
+        putCutsBeforeCrashes(answer, q);
+        bringUpToDate(q, answer);
+    }
     co_return answers;
 }
 
