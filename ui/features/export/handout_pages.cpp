@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/handout_pages.h"
 
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/features/export/word_band.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/experiment_words.h"
 
 namespace zab {
 
@@ -89,18 +91,46 @@ private:
                                    [&](const Bookmark& one) { return one.at.step == still.view->step; });
     }
 
-    void addStop(const Stop& stop) {
-        m_block.addBelow(text(stop.heading(), FontRole::Strong, Ink::Accent, kHeadingPixels));
-        for (const QString& line : linesOf(stop.before)) {
-            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, kSmallPixels));
-            if (m_block.size.height() > kPictureHeight) endBlock();
-        }
-        Picture view = stagePicture(stop.still, m_look);
+    void addPictureAndAnswer(const Batch& still) {
+        Picture view = stagePicture(still, m_look);
         ShapeBuilder(m_look.theme, 1)
             .rect(view.groups.emplace_back(), QRectF(QPointF(), view.size), 8, {}, m_look.theme.color(Ink::Line));
         m_block.addBelow(view);
         m_block.size.rheight() += kGap / 2.0;
-        m_block.addBelow(text(sentenceOf(stop.still), FontRole::Strong, Ink::Text, kBodyPixels));
+        m_block.addBelow(text(sentenceOf(still), FontRole::Strong, Ink::Text, kBodyPixels));
+    }
+
+    static bool isCatchUp(const Panel& routine) {
+        const Verdict* verdict = routine.result.verdict.get();
+        return verdict && verdict->topic == Verdict::Topic::Recovery &&
+               std::ranges::count(verdict->clauses, ClauseId::RejoinedByDiff, &Clause::id) > 0;
+    }
+
+    /// A catch-up is an answer of its own. It gets no number, because users have stored those of the later results.
+    void addRoutine(std::span<const Panel> results) {
+        for (const Panel& one : results) {
+            if (!isCatchUp(one)) {
+                addLines(linesOf({one}));
+                continue;
+            }
+            m_top += kGap / 2.0;
+            m_block.addBelow(
+                text(resultLabel(one.result, one.still.trace), FontRole::Strong, Ink::Accent, kBodyPixels));
+            addPictureAndAnswer(one.still);
+            endBlock();
+        }
+    }
+
+    void addStop(const Stop& stop) {
+        // No other picture may come between a heading and its own.
+        const auto setUp = std::find_if(stop.before.rbegin(), stop.before.rend(), isCatchUp).base();
+        addRoutine({stop.before.begin(), setUp});
+        m_block.addBelow(text(stop.heading(), FontRole::Strong, Ink::Accent, kHeadingPixels));
+        for (const QString& line : linesOf(std::vector(setUp, stop.before.end()))) {
+            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, kSmallPixels));
+            if (m_block.size.height() > kPictureHeight) endBlock();
+        }
+        addPictureAndAnswer(stop.still);
         for (const QString& answer : stop.otherTopics()) {
             if (m_block.size.height() > m_page.height() / 2) endBlock();
             m_block.addBelow(text(answer, FontRole::Body, Ink::Text, kSmallPixels));
@@ -110,7 +140,7 @@ private:
             for (int number = 0; const Question::Choice& choice : asking->question->choices)
                 addLines({QStringLiteral("(%1) ").arg(++number) + lessonText(choice.text)}, kBodyPixels);
         addLines({stop.note()}, kBodyPixels);
-        addLines(linesOf(stop.after));
+        addRoutine(stop.after);
         m_top += kGap;
     }
 

@@ -178,6 +178,20 @@ private slots:
         QVERIFY2(restart > 0 && restart < text.indexOf("Experiment 2: S5 crashed"), qPrintable(text));
     }
 
+    void aCatchUpHasAPictureButNoNumber() {
+        for (const std::string next : {"crash S5", "C1 create /a"}) {
+            const std::string script =
+                "servers 5\nstart all\nrun 1s\nC1 connect S2\nrun 1s\ncrash S1\nrun 1s\nC1 create /a\nrun 1s\n"
+                "start S1\nrun 1s\n" +
+                next + "\nrun 2s\n";
+            ExportedRun run(OpenDocument{1, documentOf(scriptOf(script))});
+            const QString printed = withoutSpaces(textOn(handoutPages(
+                lectureOf(run, {}, Prelude::InWords), {}, QPageSize(QPageSize::A4), [](double) { return true; })));
+            const QRegularExpression catchUp("Experiment1b.*S1started.*DIFF:S1got.*S1joinedS5.*Experiment(1c|2):");
+            QVERIFY2(printed.contains(catchUp) && printed.count("Experiment") == 3, qPrintable(printed));
+        }
+    }
+
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
