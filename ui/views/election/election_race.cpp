@@ -84,6 +84,59 @@ void enterHistoriesOfRound(ElectionRace& race, const ViewInput& in, const VoteCo
     for (EventId id = comparison.event; id < in.trace.size(); ++id) enter(in.trace.at(id));
 }
 
+QString remarkOnWinner(const ViewInput& in, ServerId winner, ServerId loser) {
+    return ViewText::tr("Why %1 won against %2: their numbers when they voted")
+        .arg(serverWord(winner, in.cluster.myIds), serverWord(loser, in.cluster.myIds));
+}
+
+/// Returns the winner's comparison with the rival that its result names: a larger id, or else a tie.
+const Event* comparisonWithRival(const ViewInput& in, const Event& established, EventId first) {
+    const auto weightOf = [](const Event& e) {
+        const fields::VoteOrder order{e};
+        return std::tuple(order.loser() > order.winner(), e.rule == RuleId::VoteHigherIdWins, order.loser());
+    };
+    constexpr std::array kRules{RuleId::VoteHigherEpochWins, RuleId::VoteNewerZxidWins, RuleId::VoteHigherIdWins};
+    const ServerId winner = established.actor.server();
+    const Event* found = nullptr;
+    for (EventId id = established.id; id >= first; --id) {
+        const Event& e = in.trace.at(id);
+        if (e.rule == RuleId::RoundBegins && e.actor == established.actor) break;
+        if (std::ranges::count(kRules, e.rule) == 0) continue;
+        const fields::VoteOrder order{e};
+        if (order.winner() == winner && order.loser() != winner && (!found || weightOf(e) > weightOf(*found)))
+            found = &e;
+    }
+    return found;
+}
+
+/// By the time of a result, all servers have the winner's history, so only their votes show that it was newer.
+/// Returns false unless the last actions have led to an election that a newer history decided.
+bool enterWinByHistory(ElectionRace& race, const ViewInput& in) {
+    if (in.isPlain() || in.cluster.subject.verdict == kNoEvent) return false;
+    const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
+    if (!term || term->id < in.cluster.experiment.lastActions || term->actor != ActorId(in.cluster.leader))
+        return false;
+    const Event* previous = in.trace.lastMoment(EventKind::LeaderEstablished, term->id);
+    const EventId first = std::max(in.oldestEvent(), previous ? previous->id : 0);
+    const Event* comparison = comparisonWithRival(in, *term, first);
+    if (!comparison || comparison->rule == RuleId::VoteHigherIdWins) return false;
+
+    std::map<ServerId, std::optional<VoteView>> cast;
+    for (EventId id = first; id < term->id; ++id)
+        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins) cast[e.actor.server()] = voteOfEvent(e);
+    const fields::VoteOrder order{*comparison};
+    const std::optional<VoteView> winner = cast[order.winner()], loser = cast[order.loser()];
+    if (!winner || !loser || compareVotes(in.cluster, *winner, *loser).rule != comparison->rule) return false;
+    for (auto& [server, candidacy] : race.candidates)
+        if (candidacy.has) candidacy.has = cast[server];
+    const VoteField decides = comparison->rule == RuleId::VoteHigherEpochWins ? VoteField::Epoch : VoteField::Zxid;
+    enterRivals(race, in, {*winner, *loser}, decides);
+    markDecidingField(race, {*winner, *loser}, decides);
+    race.decision = comparison->id;
+    race.remark = remarkOnWinner(in, order.winner(), order.loser());
+    return true;
+}
+
 /// The two votes that one server has compared. False if the step is about no such thing.
 bool enterComparison(ElectionRace& race, const ViewInput& in) {
     const std::optional<VoteComparison> comparison = shownComparison(in);
@@ -96,9 +149,7 @@ bool enterComparison(ElectionRace& race, const ViewInput& in) {
     race.decision = comparison->event;
     const auto name = [&in](ServerId server) { return serverWord(server, in.cluster.myIds); };
     // An answer is about the winner, not about the server that happened to compare the votes.
-    if (!in.options.evidence.empty())
-        race.remark = ViewText::tr("Why %1 won against %2: their numbers when they voted")
-                          .arg(name(votes[0].leader), name(votes[1].leader));
+    if (!in.options.evidence.empty()) race.remark = remarkOnWinner(in, votes[0].leader, votes[1].leader);
     else
         race.remark = ViewText::tr("%1 compared its vote for %2 with a vote for %3: %4 is better.")
                           .arg(name(comparison->server), name(comparison->own.leader),
@@ -213,7 +264,7 @@ ElectionRace electionRaceOf(const ViewInput& in) {
     const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
     if (isOfOneVote && enterComparison(race, in)) return race;
     if (race.isVoting) enterRaces(race, in, *voter);
-    else race.remark = remarkOnEqualHistories(in, race);
+    else if (!enterWinByHistory(race, in)) race.remark = remarkOnEqualHistories(in, race);
     if (const QString why = isOfOneVote ? whyNotCompared(in) : QString(); !why.isEmpty()) race.remark = why;
     return race;
 }

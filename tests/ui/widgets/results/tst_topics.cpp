@@ -2,6 +2,7 @@
 // The lecturer chooses a result's answer, and that choice reaches the class, the document and the exports.
 #include "tests/app/cli/export_fixture.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/views/election/election_race.h"
 #include "ui/widgets/results/result_editor.h"
 #include "ui/widgets/results/topic_buttons.h"
 
@@ -146,6 +147,20 @@ private slots:
         QCOMPARE(caption(), kLockIsKept);
         reopen(saved());
         QCOMPARE(caption(), kLockIsKept);
+    }
+
+    void aNewerHistoryIsShownWithTheNumbersThatWon() {
+        clickPower(5);
+        click("run.play");
+        for (const int server : {1, 2, 3, 4, 1, 2, 3, 4, 5}) clickPower(server);
+        click("run.play");
+        QVERIFY2(caption().contains("a newer history than S5's"), qPrintable(caption()));
+        const TraceFeed& feed = shell().bench.feed;
+        const ElectionRace race = electionRaceOf({*feed.view(), feed.trace(), stage().options()});
+        const auto epochOf = [&race](int id) {
+            return race.candidates.at(ServerId{id}).has.value_or(VoteView()).peerEpoch;
+        };
+        QVERIFY(epochOf(4) == 2 && epochOf(5) == 1 && race.decides == VoteComparison::Field::Epoch);
     }
 
     void onlyADocumentWithChoicesHasTheNewFormat() {
