@@ -81,9 +81,10 @@ void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     QMenu* files = menu->addMenu(themedIcon(QStringLiteral("save"), theme), StageView::tr("Files on disk"));
     add(files, "save", StageView::tr("Back up %1's files").arg(id), CopyDisk{s.id})->setStatusTip(StageView::tr("Only the latest backup is kept. You can restore it later"));
+    files->addSeparator();
+    if (up) withCommand(files->addAction(StageView::tr("Crash the server before you delete or replace its files")), WipeDisk{s.id})->setEnabled(false);
     const QString restore = s.copied ? StageView::tr("Restore %1's backup (up to %2)").arg(id, QString::fromStdString(toString(s.copyLast))) : StageView::tr("Restore backup");
     add(files, "reset", restore, RestoreDisk{s.id, s.id})->setEnabled(s.copied && !up);
-    files->addSeparator();
     add(files, "drop", StageView::tr("Delete all of %1's files").arg(id), WipeDisk{s.id})->setEnabled(!up);
     add(files, "drop", StageView::tr("Delete dataDir (snapshots and epochs)"), WipeDisk{s.id, DiskPart::DataDir})->setEnabled(!up);
     add(files, "drop", StageView::tr("Delete dataLogDir (transaction log)"), WipeDisk{s.id, DiskPart::DataLogDir})->setEnabled(!up);
@@ -91,7 +92,6 @@ void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
     const bool full = s.dataDirFull || s.dataLogDirFull;
     add(files, full ? "ok" : "warning", full ? StageView::tr("Free up space on %1's disk").arg(id) : StageView::tr("Fill %1's disk").arg(id), FillDisk{s.id, DiskPart::All, !full})
         ->setStatusTip(StageView::tr("When the disk is full, the server cannot write transactions, snapshots, or epochs"));
-    if (up) files->menuAction()->setStatusTip(StageView::tr("Crash the server before you delete or replace its files"));
 }
 
 /// Who votes, according to the file that this server reads when it starts next.

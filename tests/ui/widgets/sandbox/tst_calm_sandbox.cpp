@@ -336,6 +336,20 @@ private slots:
         QCOMPARE(std::ranges::count(drawn(serverCard(2))->shapes, QString("empty disk"), &Shape::text), 1);
     }
 
+    void theMenuSaysWhyARunningServerKeepsItsFiles() {
+        for (const int reasons : {1, 0}) {
+            const QPoint at = pointOn(serverCard(2));
+            QContextMenuEvent event(QContextMenuEvent::Mouse, at, stage().mapToGlobal(at));
+            QApplication::sendEvent(&stage(), &event);
+            QWidget* menu = QApplication::activePopupWidget();
+            QVERIFY(menu);
+            const QString reason = "Crash the server before you delete or replace its files";
+            QCOMPARE(std::ranges::count(menu->findChildren<QAction*>(), reason, &QAction::text), reasons);
+            menu->close();
+            clickPower(2);
+        }
+    }
+
     void watchNamesItsClientIfThatIsAnotherOne() {
         click("write");
         QCOMPARE(button("watch")->text(), "Watch (C2)");
