@@ -61,6 +61,7 @@ void Scrubber::followRun() {
     else if (progress.can.hasScript) listExperiments();
     else listMoments();
     if (m_stops != before || !m_stretches.empty()) update();
+    m_stretches.passHeldVotes();
     if (m_wanted && !m_shell.bench.feed.waits()) seek(std::exchange(m_wanted, std::nullopt).value_or(0));
 
     const QSignalBlocker notByUser(this);
@@ -207,7 +208,7 @@ void Scrubber::mouseReleaseEvent(QMouseEvent*) {
     const Stretch& stretch = m_stretches.at(click->x());
     const double reach = std::min(height() / 4.0, (stretch.right - stretch.left) / 4);
     if (stretch.isOwn() && click->x() >= xOf(maximum()) - reach) seek(maximum());
-    else m_stretches.goTo(stretch);
+    else m_stretches.goToAnswer(stretch);
 }
 
 void Scrubber::keyPressEvent(QKeyEvent* event) {

@@ -155,6 +155,27 @@ void Stretches::goTo(const Stretch& stretch) {
     m_opened = opened;
 }
 
+void Stretches::goToAnswer(const Stretch& stretch) {
+    const Verdict* answer = stretch.isOwn() && stretch.number > 0 ? resultOf(stretch).main().verdict.get() : nullptr;
+    if (!answer || m_shell.bench.feed.view()->subject.verdict == answer->event) return goTo(stretch);
+    const RunPlace place{answer->step, answer->time};
+    forgetView();
+    m_shell.bench.client.ask(SeekToPlace{place});
+    m_sought = place.step;
+}
+
+void Stretches::passHeldVotes() {
+    const TraceFeed& feed = m_shell.bench.feed;
+    if (!m_sought || feed.waits()) return;
+    const std::int64_t step = feed.view()->step;
+    if (std::exchange(m_sought, std::nullopt) != step || !feed.view()->holdsVerdict) return;
+    const auto& actions = feed.trace().actions();
+    const std::size_t next = feed.trace().actionsBefore(feed.trace().size());
+    if (next < actions.end() && actions[next].step == step) return;
+    m_shell.bench.client.ask(SeekTo{step + 1});
+    m_sought = step + 1;
+}
+
 ViewKind Stretches::followView() {
     const Progress& progress = m_shell.progress();
     const ClusterView& cluster = *m_shell.bench.feed.view();

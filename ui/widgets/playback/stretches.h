@@ -48,14 +48,22 @@ public:
     QString numberOf(const Stretch& stretch) const;
     /// Its title and its result on two lines, and a line for each routine result around it.
     QString description(const Stretch& stretch) const;
+    /// Goes to its start, from where Play shows it again.
     void goTo(const Stretch& stretch);
+    /// Goes to its answer. If it has none, or that is shown already, it goes to its start.
+    void goToAnswer(const Stretch& stretch);
+    /// A result that is known during an election is told only after the votes, so goToAnswer() needs further steps.
+    void passHeldVotes();
     /// Goes to the next or previous stretch. Returns false if there is none.
     bool goToNeighbor(bool forward);
 
     /// The view for Auto. A stretch begins in the view that the one before it has left, so after goTo() the view
     /// of its result is shown instead, until one of its steps asks for another.
     ViewKind followView();
-    void forgetView() { m_opened.reset(); }
+    void forgetView() {
+        m_opened.reset();
+        m_sought.reset();
+    }
 
 private:
     struct Opened {
@@ -88,6 +96,7 @@ private:
     std::vector<ResultSpan> m_results;
     Source m_source;
     std::optional<Opened> m_opened;
+    std::optional<std::int64_t> m_sought;  ///< goToAnswer() is on its way to this step.
 };
 
 }  // namespace zab

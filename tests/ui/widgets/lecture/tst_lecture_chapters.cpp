@@ -34,6 +34,21 @@ private slots:
         }
     }
 
+    void aClickShowsTheAnswerAndASecondOneItsStart() {
+        const QStringList results = giveLecture();
+        clickPower(1);
+        click("run.play");
+        for (const int number : {1, 3, 2}) {
+            clickStretch(stretches().own(number));
+            QCOMPARE(caption(), results.at(number - 1));
+            const std::int64_t answered = view().step;
+            clickStretch(stretches().own(number));
+            QVERIFY(view().step < answered);
+            click("run.play");
+            QCOMPARE(view().step, answered);
+        }
+    }
+
     void anExperimentOpensInTheViewOfItsResult() {
         std::vector<std::string> views;
         const auto noteView = [&] {
@@ -53,9 +68,10 @@ private slots:
             QVERIFY2(shownView() == views.at(static_cast<std::size_t>(number - 1)),
                      qPrintable(stretches().description(stretches().own(number))));
         }
+        clickStretch(stretches().own(2));
         click("run.next");
         QCOMPARE(shownView(), "locks");
-        clickStretch(stretches().own(3));
+        for (int clicks = 0; clicks < 2; ++clicks) clickStretch(stretches().own(3));
         clickPower(1);
         QCOMPARE(shownView(), "election");
         shell().mode.set(&WindowState::chosenView, "logs");

@@ -342,6 +342,8 @@ private slots:
         QCOMPARE(view().now, SimTime());
         QVERIFY(!view().leader);
         clickScrubber(0.4);
+        QCOMPARE(view().leader, ServerId{4});
+        clickScrubber(0.4);
         QCOMPARE(view().now, crash);
         QVERIFY(!view().leader);
         clickScrubber(1);
