@@ -290,6 +290,15 @@ private slots:
         QCOMPARE(toldAfter(lies + "fsync S2 honest\nrun 1s\n" + next), "crashed");
     }
 
+    void theChartDoesNotClaimThatWritesResumeAtAHeal() {
+        const auto labelAfter = [](const std::string& faults) {
+            const tests::Moment moment = tests::momentAfter("servers 3\nstart all\nrun 1s\n" + faults + "run 5s\n");
+            return chartMarksOf(moment.cluster, moment.trace, 0, 20).outages.at(0).text.simplified();
+        };
+        QCOMPARE(labelAfter("cut S3\nrun 4s\nheal all\n"), "no working leader for 4 s");
+        QVERIFY(labelAfter("crash S3\n").startsWith("writes stopped for "));
+    }
+
     void aRepairIsOneInTheChartToo() {
         for (const std::string steps : {"fsync S2 lies\nrun 1s\nfsync S2 honest\n", "refuse S2\nrun 1s\naccept S2\n",
                                         "fsync S1 1s\nrun 1s\nfsync S1 1ms\n"}) {

@@ -99,8 +99,10 @@ ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double f
         const double until = chartSeconds(std::min(outage.to, cluster.now));
         if (until <= from || outage.length(cluster.now) < msec(1)) continue;
         const QString length = outageText(outage.length(cluster.now));
-        const QString text =
-            outage.isOver() ? ChartText::tr("writes stopped for %1") : ChartText::tr("no commits for %1");
+        QString text = ChartText::tr("writes stopped for %1");
+        // A heal gives the leader its quorum back at once, but writes may still wait for TCP to resend its packets.
+        if (!outage.isOver()) text = ChartText::tr("no commits for %1");
+        else if (trace.roleOf(outage.end) != CommandRole::None) text = ChartText::tr("no working leader for %1");
         marks.outages.push_back({std::max(from, chartSeconds(outage.from)), until, text.arg(length), length});
     }
     std::ranges::reverse(marks.outages);
