@@ -7,6 +7,8 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
+#include <algorithm>
+
 namespace zab {
 namespace {
 
@@ -19,8 +21,7 @@ QString remarkOnAddedClients(const TraceFeed& feed) {
     const std::vector<ClientId> added = clientsAddedBy(action, feed.trace());
     if (added.empty()) return {};
     const QString names = actorsText({added.begin(), added.end()}, view.myIds, 3);
-    const auto* call = std::get_if<ClientCall>(action.last.command.get());
-    if (call && call->request.op() == OpCode::Reconfig)
+    if (std::ranges::all_of(added, [&view](ClientId id) { return std::ranges::count(view.administrators, id) > 0; }))
         return QCoreApplication::translate("Shell", "%1 connected as the administrator just for the reconfig.")
             .arg(names);
     return QCoreApplication::translate("Shell", "ZabLab added %1 for this.").arg(names);

@@ -4,6 +4,7 @@
 #include "ui/views/views.h"
 #include "ui/words/text/event_text.h"
 
+#include <QLabel>
 #include <QTemporaryDir>
 
 using namespace zab;
@@ -57,6 +58,7 @@ private slots:
     }
     void theAdministratorsClientDoesNotWrite() {
         trigger("sandbox.addObserver");
+        QVERIFY(m_window->findChild<QLabel*>("caption")->text().contains("C1 connected as the administrator"));
         trigger("write");
         expectCaption("C2");
         QCOMPARE(view().clients.size(), 2U);
