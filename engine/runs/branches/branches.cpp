@@ -340,16 +340,16 @@ std::vector<BranchInfo> Branches::infos() const {
     return all;
 }
 
-/// As far as the tree tells.
-SimTime Branches::sharedUntil(int a, int b) const {
+Branches::SharedPast Branches::sharedPast(int a, int b) const {
     if (m_all.at(a).lesson != m_all.at(b).lesson) return {};
-    SimTime until = kNever;
+    SharedPast shared{INT64_MAX, kNever};
     while (a != b && std::min(a, b) != kNone) {
         int& younger = a > b ? a : b;
-        until = std::min(until, m_all.at(younger).info.leftTime);
-        younger = m_all.at(younger).info.parent;
+        const BranchInfo& info = m_all.at(younger).info;
+        shared = {std::min(shared.events, info.leftAt), std::min(shared.until, info.leftTime)};
+        younger = info.parent;
     }
-    return a == b ? until : SimTime();
+    return a == b ? shared : SharedPast();
 }
 
 void Branches::pairUp() {
@@ -359,7 +359,7 @@ void Branches::pairUp() {
 }
 
 Slices<> Branches::findParting() {
-    m_parting = co_await partingOf(shown(), run(m_besideId), sharedUntil(m_shownId, m_besideId));
+    m_parting = co_await partingOf(shown(), run(m_besideId), sharedPast(m_shownId, m_besideId).until);
     m_seeksParting = false;
 }
 

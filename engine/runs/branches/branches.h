@@ -164,7 +164,6 @@ private:
     void noteCommand();
     const BranchInfo& pinUndone(Branch copy);
     // The lecturer's work in several branches (branches_choices.cpp).
-    EventId sharedEvents(int a, int b) const;
     /// Returns false if a choice no longer had its result, and was moved.
     bool findChoicesAgain(int id);
     /// Finds out whether the branch's first action has repeated those of its parent. With `takesWork`, the parent's
@@ -203,7 +202,12 @@ private:
     void stayInLesson();
     /// The second branch of the lesson's file; kNone if it has none.
     int partner() const;
-    SimTime sharedUntil(int a, int b) const;
+    struct SharedPast {
+        EventId events = 0;
+        SimTime until{};
+    };
+    /// Returns what two branches have in common, as far as the tree tells.
+    SharedPast sharedPast(int a, int b) const;
 
     std::map<int, Branch> m_all;
     int m_shownId = BranchInfo::kLesson, m_besideId = BranchInfo::kNone;

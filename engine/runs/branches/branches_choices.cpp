@@ -46,17 +46,6 @@ struct Repetition {
 
 }  // namespace
 
-EventId Branches::sharedEvents(int a, int b) const {
-    if (m_all.at(a).lesson != m_all.at(b).lesson) return 0;
-    EventId shared = INT64_MAX;
-    while (a != b && std::min(a, b) != BranchInfo::kNone) {
-        int& younger = a > b ? a : b;
-        shared = std::min(shared, m_all.at(younger).info.leftAt);
-        younger = m_all.at(younger).info.parent;
-    }
-    return a == b ? shared : 0;
-}
-
 void Branches::setChoice(int id, const ResultChoice& choice) {
     if (!m_all.contains(id)) return;
     BranchInfo& info = m_all.at(id).info;
@@ -65,7 +54,7 @@ void Branches::setChoice(int id, const ResultChoice& choice) {
     const Verdict* stop = stopNear(choice.at, trace);
     if (!stop || stop->step != choice.at.step) return adoptChoice(info, choice, trace);
     for (auto& [other, branch] : m_all)
-        if (stop->event < sharedEvents(id, other)) putChoice(branch.info.choices, choice);
+        if (stop->event < sharedPast(id, other).events) putChoice(branch.info.choices, choice);
 }
 
 bool Branches::findChoicesAgain(int id) {
