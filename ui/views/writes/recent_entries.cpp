@@ -21,18 +21,26 @@ constexpr double kEarlierEntriesWidth = 1.1, kLaterEntriesWidth = 1.5;
 struct LogWindow {
     std::vector<Zxid> zxids;
     double pitch = 0;
+    bool hidesEarlier = false;
 };
 
 bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
     return !entry.voided && std::ranges::count(window.zxids, entry.zxid) > 0;
 }
 
+/// Without zxids, an entry goes by its path. One that has none, such as a new session, is left out.
+bool hasPathToShow(const LogCell& entry) { return !entry.path.empty() && !entry.voided; }
+
 void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
                    const QRectF& line) {
     const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
     canvas.begin(keyOf("hidden entries", server.id.value));
     if (std::ranges::none_of(server.log, isShown)) {
-        if (!in.shows(Detail::Zxids)) return;
+        if (!in.shows(Detail::Zxids)) {
+            if (std::ranges::any_of(server.log, hasPathToShow))
+                canvas.text(line, {QStringLiteral("…")}, softType(canvas));
+            return;
+        }
         const Zxid end = server.log.empty() ? Zxid::make(1, 0) : server.log.back().zxid;
         if (server.diskSnapshot > end)
             canvas.text(
@@ -48,9 +56,8 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
                 softType(canvas));
         return;
     }
-    const bool isIndented = window.zxids.front() != Zxid::make(1, 1) && in.shows(Detail::Zxids);
-    const QRectF cells = line.adjusted(isIndented ? kEarlierEntriesWidth : 0, 0, 0, 0);
-    if (isIndented && server.log.front().zxid < window.zxids.front())
+    const QRectF cells = line.adjusted(window.hidesEarlier ? kEarlierEntriesWidth : 0, 0, 0, 0);
+    if (window.hidesEarlier && server.log.front().zxid < window.zxids.front())
         canvas.text({line.topLeft(), cells.bottomLeft()}, {QStringLiteral("…"), {}}, softType(canvas));
     const auto later =
         std::ranges::count_if(server.log, [&](const LogCell& e) { return e.zxid > window.zxids.back(); });
@@ -80,19 +87,24 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     }
 }
 
-/// Without zxids, an entry goes by its path. One that has none, such as a new session, is left out.
 LogWindow windowOfPaths(const Canvas& canvas, const ViewInput& in, double width) {
-    constexpr double kWidestPitch = 7;
+    constexpr double kNarrowestPitch = 2.4, kUsualPitch = 3.7, kWidestPitch = 7;
     std::set<Zxid> all;
-    LogWindow window{{}, 3.7};
+    LogWindow window{{}, kNarrowestPitch};
     for (const ServerView& server : in.cluster.servers)
         for (const LogCell& entry : server.log) {
-            if (entry.path.empty() || entry.voided) continue;
+            if (!hasPathToShow(entry)) continue;
             all.insert(entry.zxid);
             const double name = canvas.widthOf(shownWriteName(in, entry.zxid), {TextSize::Body, FontRole::MonoStrong});
             window.pitch = std::clamp(name + 0.8, window.pitch, kWidestPitch);
         }
-    const auto count = std::min(std::ssize(all), static_cast<std::ptrdiff_t>((width + 0.3) / window.pitch));
+    // Narrower cells are better than hidden ones.
+    if (!all.empty())
+        window.pitch = std::clamp((width + 0.3) / static_cast<double>(all.size()), window.pitch,
+                                  std::max(window.pitch, kUsualPitch));
+    window.hidesEarlier = window.pitch * static_cast<double>(all.size()) > width + 0.31;
+    const double room = std::max(0.0, width + 0.3 - kEarlierEntriesWidth);
+    const auto count = window.hidesEarlier ? static_cast<std::ptrdiff_t>(room / window.pitch) : std::ssize(all);
     window.zxids.assign(std::prev(all.end(), count), all.end());
     return window;
 }
@@ -107,6 +119,7 @@ LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerVie
             std::max(window.pitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);
     const double room = std::max(0.0, width - kEarlierEntriesWidth - kLaterEntriesWidth + 0.3);
     window.zxids = logColumns(in.cluster, leader, std::min(candidates, static_cast<std::size_t>(room / window.pitch)));
+    window.hidesEarlier = !window.zxids.empty() && window.zxids.front() != Zxid::make(1, 1);
     return window;
 }
 
