@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/narration/step_caption.h"
 
+#include "engine/core/base/one_of.h"
 #include "engine/real_ensemble/observed/observed_events.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/simulator/lab/step_topics.h"
@@ -63,6 +64,14 @@ QString subjectCaption(const Trace& trace, const ClusterView& view) {
         {outcome, QCoreApplication::translate("StepText", "Try a repair, or play on to see what happens.")});
 }
 
+/// A lesson does not stop at a healed link, so the election that follows would seem to have no cause.
+QString withUntoldHealing(const QString& caption, const Event& said, const StepSubject& step, const Trace& trace) {
+    const Event* action = step.isOfElection ? trace.lastMoment(EventKind::Command, step.event) : nullptr;
+    const Command* command = action && action->id > said.id ? trace.command(*action) : nullptr;
+    if (!command || !isOneOf<HealAll, HealLink>(*command)) return caption;
+    return paragraphText({Narrator(trace).sentence(*action, Voice::Headline), caption});
+}
+
 QString observedCaption(const Trace& trace, StepSize size) {
     const Event* step = real::lastStepOf(trace, size);
     return step ? timeText(step->time, trace) + QStringLiteral("  ") + narrate(*step, trace) : QString();
@@ -118,6 +127,8 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     const Verdict* verdict = trace.lastVerdict(trace.size());
     if (!isNews && progress.comparison && verdict && verdict->event > view.subject.event)
         return verdictText(*verdict, trace.myIds());
+    if (isNews && said && inLesson && !progress.comparison)
+        return withUntoldHealing(subjectCaption(trace, view), *said, view.subject, trace);
     if (isNews || progress.comparison) return subjectCaption(trace, view);
     if (progress.asking) return lessonText(progress.asking->question->text);
     if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();
