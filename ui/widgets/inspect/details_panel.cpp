@@ -14,6 +14,7 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/observation_words.h"
 #include "ui/words/text/property_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QFile>
 #include <QLabel>
@@ -67,6 +68,15 @@ QString storyHtml(const std::vector<EventId>& story, const Trace& trace) {
             rows += QStringLiteral("<tr><td class='soft'>%1</td><td>%2</td></tr>").arg(++number).arg(link);
     }
     return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
+}
+
+/// By itself, the sentence of a violated property would deny what the user has just seen.
+QString violationHtml(const Selection& selection, const ClusterView& view) {
+    const PropertyView* shown = findBy(view.properties, selection.path, &PropertyView::id);
+    const std::optional<Property> property = propertyByName(selection.path);
+    if (!property || !shown || shown->violated == kNoEvent) return {};
+    const QString lead = paragraphText({violationText(*property), DetailsPanel::tr("That violates this guarantee:")});
+    return paragraphHtml(lead.toHtmlEscaped());
 }
 
 bool isRuleOrProperty(const Selection& selection) {
@@ -216,7 +226,8 @@ QString DetailsPanel::reasonHtml() const {
                 ? QString()
                 : paragraphHtml(linkHtml(QStringLiteral("demo:"), tr("Open the demo at the violation")));
         return paragraphHtml(tr("What does this mean?").toHtmlEscaped(), "question") +
-               paragraphHtml(m_inspection.why.toHtmlEscaped()) + demo;
+               violationHtml(selection, *m_shell.bench.feed.view()) + paragraphHtml(m_inspection.why.toHtmlEscaped()) +
+               demo;
     }
     if (hasOpenQuestion(m_shell.progress()))
         return paragraphHtml(AnswerWords::openQuestionNote().toHtmlEscaped(), "soft");
