@@ -82,8 +82,7 @@ void OptionRow::showTile(std::size_t option) {
         const Question::Choice& choice = question->choices[option];
         face.text = lessonText(choice.text);
         if (m_poll.isRevealed()) face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
-        const bool hasLedToHint = m_study.choiceOf(option) == 1 && option != question->right && !question->hint.empty();
-        if (hasLedToHint) face.verdict = Mark::Wrong;
+        if (m_study.choiceOf(option) == 1 && leadsToSecondTry(*question, option)) face.verdict = Mark::Wrong;
         if (m_poll.isRevealed() && !choice.belief.empty())
             face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
         // Before the answer only hands are shown, because the class has seen those anyway.

@@ -16,6 +16,11 @@ QString studiesAloneKey() { return QStringLiteral("window/studiesAlone"); }
 
 }  // namespace
 
+// With two options, a second try would give the answer away before the run shows it.
+bool leadsToSecondTry(const Question& question, std::size_t option) {
+    return option != question.right && !question.hint.empty() && question.choices.size() > 2;
+}
+
 StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell), m_poll(poll) {
     const auto isOn = [&shell] { return shell.mode.state().wantsToStudy; };
     shell.actions.add(
@@ -82,7 +87,7 @@ void StudyMode::choose(std::size_t option) {
         StudyRecord::note(question.text, right, QDate::currentDate());
         emit recordChanged();
     }
-    const bool hintsFirst = isFirst && !right && !question.hint.empty();
+    const bool hintsFirst = isFirst && leadsToSecondTry(question, option);
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
     m_attempt.settled = !hintsFirst;
     if (m_attempt.settled) m_shell.part<RunActions>().goOn();

@@ -14,6 +14,9 @@ class Poll;
 class Shell;
 struct Question;
 
+/// Whether a student who chooses this option first is told so, and gets the hint.
+bool leadsToSecondTry(const Question& question, std::size_t option);
+
 class StudyMode : public QObject {
     Q_OBJECT
 public:

@@ -58,8 +58,6 @@ private slots:
         goTo("are its clients");
         QVERIFY(captionWhilePlaying(Qt::Key_Right).startsWith("C1 claims the job"));
         press(Qt::Key_Right);
-        press(Qt::Key_2);
-        QCOMPARE(tile(2).face().verdict, OptionTile::Face::Mark::Wrong);
         QVERIFY(captionWhilePlaying(Qt::Key_1).endsWith("What will happen?"));
     }
 
