@@ -4,6 +4,7 @@
 #include "engine/core/base/one_of.h"
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/process.h"
+#include "engine/runs/playback/lesson_look.h"
 #include "engine/runs/playback/shown_result.h"
 #include "engine/runtime/host/branch_gateway.h"
 #include "engine/runtime/host/loopback_network.h"
@@ -346,6 +347,9 @@ Progress LabHost::progressOf(int branch) {
     p.branches = m_branches.infos();
     if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
+    const std::optional<LessonLook> kept = m_branches.both() ? std::nullopt : lookKeptBy(p.branch, p.branches);
+    p.simpleDetails = kept ? kept->details : p.details;
+    if (kept) p.simpleView = kept->view;
     addResult(branch, p);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
     noteWhatLiesAhead(its, m_branches.run(branch).lab, p);

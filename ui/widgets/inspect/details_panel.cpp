@@ -10,7 +10,7 @@
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/details/answer_words.h"
 #include "ui/words/details/evidence_of.h"
-#include "ui/words/narration/narrator.h"
+#include "ui/words/details/plain_narrator.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/observation_words.h"
 #include "ui/words/text/property_words.h"
@@ -58,13 +58,38 @@ QString eventListHtml(const QString& title, const std::vector<Inspection::Link>&
            QStringLiteral("<table cellspacing='0'>%1</table>").arg(html);
 }
 
-QString storyHtml(const std::vector<EventId>& story, const Trace& trace) {
+PlainNarrator narratorOfDrawer(const Shell& shell) {
+    const TraceFeed& feed = shell.bench.feed;
+    return {feed.trace(), *feed.view(), shell.mode.layout().isQuiet ? feed.progress().simpleDetails : ShownDetails()};
+}
+
+/// A newcomer gets the reasons that fit the lesson's picture, and is told where the rest is.
+QString plainAnswerHtml(const Answer* answer, const Shell& shell) {
+    const PlainNarrator narrator = narratorOfDrawer(shell);
+    const Trace& trace = shell.bench.feed.trace();
+    const QString question = answer ? AnswerWords::of(answer->question, trace) : QString();
+    QString page;
+    if (answer && narrator.fits(question))
+        for (const Fact& fact : answer->facts)
+            if (const QString reason = narrator.reason(fact); !reason.isEmpty())
+                page += paragraphHtml(reason.toHtmlEscaped());
+    if (!page.isEmpty()) page.prepend(paragraphHtml(question.toHtmlEscaped(), "question"));
+    return page +
+           paragraphHtml(
+               DetailsPanel::tr("The full explanation uses details that this lesson leaves out.").toHtmlEscaped(),
+               "soft") +
+           paragraphHtml(linkHtml(QStringLiteral("everything:"), DetailsPanel::tr("Show everything")));
+}
+
+QString storyHtml(const Evidence& evidence, const Shell& shell) {
     QString rows, before;
     int number = 0;
     std::size_t index = 0;
-    for (const QString& sentence : Narrator(trace).story(story)) {
-        const QString link = linkHtml(QStringLiteral("event:%1").arg(story[index++]), sentence, "plain");
-        if (std::exchange(before, sentence) != sentence)
+    for (const QString& sentence : narratorOfDrawer(shell).story(evidence)) {
+        const QString target = QStringLiteral("event:%1").arg(evidence.story[index++]);
+        const QString link =
+            shell.mode.layout().isQuiet ? sentence.toHtmlEscaped() : linkHtml(target, sentence, "plain");
+        if (!sentence.isEmpty() && std::exchange(before, sentence) != sentence)
             rows += QStringLiteral("<tr><td class='soft'>%1</td><td>%2</td></tr>").arg(++number).arg(link);
     }
     return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
@@ -182,6 +207,10 @@ void DetailsPanel::refresh() {
     const bool isOfEnsemble = !m_evidence && m_shell.bench.lens.selection().kind == Selection::Kind::None;
     setName(isOfEnsemble ? tr("Ensemble") : m_inspection.isEmpty() ? tr("Details") : m_inspection.badge);
     m_title->setText(isOfEnsemble || (m_answers.shown() && m_answers.isAboutPart()) ? QString() : m_inspection.title);
+    if (m_shell.mode.layout().isQuiet) {
+        m_title->clear();
+        if (storyOfAnswer() || !narratorOfDrawer(m_shell).fits(m_inspection.badge)) setName(tr("Details"));
+    }
     showPage(isOfEnsemble || before == m_inspection.badge + m_inspection.title);
 }
 
@@ -190,8 +219,10 @@ int DetailsPanel::textPixels() const { return m_shell.mode.layout().panelTextPix
 
 void DetailsPanel::showPage(bool keepsPlace) {
     setPage(html(), textPixels(), keepsPlace);
-    setButtons(m_answers.repairLabels());
+    const bool isQuiet = m_shell.mode.layout().isQuiet;
+    setButtons(isQuiet ? QStringList() : m_answers.repairLabels());
     page().setAccessibleName(tr("Details"));
+    if (isQuiet) return page().setAccessibleDescription(page().toPlainText());
     page().setAccessibleDescription((m_answers.reasonText() + QLatin1Char('\n') + toText(m_inspection)).trimmed());
 }
 
@@ -212,14 +243,15 @@ QString DetailsPanel::html() const {
             .arg(kButtonPadding.left());
     if (m_evidence) return style + evidenceStyle(theme) + stateHtml() + *m_evidence;
     const QString reason = reasonHtml();
+    if (m_shell.mode.layout().isQuiet) return style + reason;
     return style + reason + foldsHtml(reason.isEmpty() && !m_answers.isWaiting());
 }
 
 QString DetailsPanel::reasonHtml() const {
     const Selection& selection = m_shell.bench.lens.selection();
-    if (const std::vector<EventId>* story = storyOfAnswer())
+    if (const std::optional<Asking>& asking = m_shell.progress().asking; asking && storyOfAnswer())
         return paragraphHtml(tr("Why is that the answer?").toHtmlEscaped(), "question") +
-               storyHtml(*story, m_shell.bench.feed.trace());
+               storyHtml(asking->question->evidence, m_shell);
     if (isRuleOrProperty(selection) && !m_inspection.why.isEmpty()) {
         const QString demo =
             demoOf(selection).isEmpty()
@@ -231,6 +263,7 @@ QString DetailsPanel::reasonHtml() const {
     }
     if (hasOpenQuestion(m_shell.progress()))
         return paragraphHtml(AnswerWords::openQuestionNote().toHtmlEscaped(), "soft");
+    if (m_shell.mode.layout().isQuiet) return plainAnswerHtml(m_answers.shown(), m_shell);
     if (m_answers.shown() || m_answers.isWaiting()) return m_answers.html();
     return m_inspection.facts.empty()
                ? paragraphHtml(tr("This does not exist at this point in the run.").toHtmlEscaped(), "soft")
@@ -299,6 +332,7 @@ void DetailsPanel::follow(const QUrl& link) {
     Lens& lens = m_shell.bench.lens;
     m_answers.follow(link);
     if (kind == QLatin1String("section")) emit sectionWanted(value);
+    if (kind == QLatin1String("everything")) m_shell.actions.action("view.everything").trigger();
     if (kind == QLatin1String("goto")) m_shell.bench.client.seekToEvent(value.toLongLong());
     if (kind == QLatin1String("event")) lens.select(Selection::ofEvent(value.toLongLong()));
     if (kind == QLatin1String("also") && value.toUInt() < m_inspection.also.size())

@@ -47,7 +47,7 @@ struct WindowState {
     bool studies() const { return wantsToStudy && !presents && !hasPresenterView && !hasPhones; }
     /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
     bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
-    /// Such a story offers neither Why? nor Try it, because both answer in words that a newcomer has not met yet.
+    /// Such a story has no buttons for Why? and Try it, so that each of its screens asks for only one thing.
     bool isPlainStory() const { return isStory && !showsEverything(); }
     bool operator==(const WindowState&) const = default;
 };
