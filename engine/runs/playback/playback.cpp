@@ -139,6 +139,7 @@ void Playback::cancel() {
 
 void Playback::endReadingPause() {
     if (playing()) playing()->holdUntilUs = 0;
+    if (playing() && playing()->isOneMotion) pause();
 }
 
 // --- Steps -----------------------------------------------------------------------------------------------------------
@@ -248,18 +249,28 @@ void Playback::next(std::optional<StepSize> size) {
 }
 
 void Playback::playToCaption() {
-    constexpr double kLongestSeconds = 6, kSlowestRate = 1.6;
-    if (!can().hasScript || m_branches.both() || !m_branches.shown().player.narrates())
-        return stepForward(StepSize::Normal);
-    const bool skips = isPlaying() || m_pacing.unlimited || m_branches.shown().player.isPreparing();
+    if (!can().hasScript || m_branches.both()) return stepForward(StepSize::Normal);
+    const ScriptPlayer& player = m_branches.shown().player;
+    const bool skips = isPlaying() || m_pacing.unlimited || player.isPreparing();
+    if (player.isLeft()) {
+        const SimulatedSource::Way way = m_simulated.wayToResult();
+        return skips || way.cost == 0 ? paused().seekStep(way.endStep) : startMotion(way);
+    }
+    if (!player.narrates()) return stepForward(StepSize::Normal);
     const double cost = skips ? 0 : m_simulated.costOfWayToCaption();
-    if (cost == 0) return nextCaption(false);
+    if (cost == 0) nextCaption(false);
+    else startMotion({cost});
+}
+
+void Playback::startMotion(const SimulatedSource::Way& way) {
+    constexpr double kLongestSeconds = 6, kSlowestRate = 1.6;
     start();
     if (!playing()) return;
     playing()->stopsAtCaption = playing()->isOneMotion = true;
+    playing()->endStep = way.endStep;
     if (m_pacing.mode != Pacing::Mode::Events) return;
     const double speed = m_pacing.rate / Pacing().rate;
-    m_pacer.setPacing({Pacing::Mode::Events, std::max(kSlowestRate, cost / kLongestSeconds) * speed});
+    m_pacer.setPacing({Pacing::Mode::Events, std::max(kSlowestRate, way.cost / kLongestSeconds) * speed});
     m_pacer.spend(-1);  // The key has been pressed, so the first step comes at once.
 }
 
@@ -375,13 +386,14 @@ void Playback::playEvents(SimTime limit) {
     const bool isWatched =
         m_readingPauses && !playing()->isOneMotion && !chosen.unlimited && chosen.rate <= kWatchedRate;
     for (int units = 1; m_pacer.mayFire(); ++units) {
+        const EventId first = playing()->isOneMotion ? m_branches.shown().lab.trace().size() : kNoEvent;
         const auto [unit, cost, needsReading] = m_source->playNext(limit, isWatched);
         if (unit == Unit::Waiting && limit != kNever) {
             m_pacer.waited();
             return m_source->advanceTo(limit);
         }
         if (!continuesAfter(unit)) return;
-        m_pacer.spend(cost);
+        m_pacer.spend(first == kNoEvent ? cost : std::min(cost, m_simulated.costInMotion(first)));
         if (needsReading) {
             playing()->holdUntilUs =
                 m_clock() +
@@ -418,7 +430,8 @@ bool Playback::continuesAfter(Unit unit) {
     switch (unit) {
         case Unit::Input:
             if (can().hasScript && !m_goal && m_branches.shown().lab.isAtGoal()) break;
-            if (!isPlaying() || !pausesAtVerdict()) return true;
+            if (!isPlaying()) return true;
+            if (playing()->endStep > 0 ? m_source->place().step < playing()->endStep : !pausesAtVerdict()) return true;
             break;
         case Unit::Statement:
         case Unit::Waiting: return true;

@@ -47,7 +47,7 @@ public:
     void pause();
     /// Pauses and gives up the goal.
     void cancel();
-    /// The user has acted, so a pause for reading is over.
+    /// The user has acted, so a pause for reading is over, and so is a motion of playToCaption().
     void endReadingPause();
 
     // Each of these pauses first.
@@ -62,7 +62,7 @@ public:
     void next(std::optional<StepSize> size);
 
     /// What Next does for a newcomer: plays up to the next caption as one motion of a few seconds. While that motion is
-    /// under way, it skips to the caption.
+    /// under way, it skips to the caption. After an action of the user, the result takes the caption's place.
     void playToCaption();
 
     // These need Capabilities::hasScript.
@@ -88,6 +88,7 @@ private:
         std::int64_t restUs = 0;       ///< the pause at a key moment while play hurries to an answer; else 0
         bool stopsAtCaption = false;
         bool isOneMotion = false;  ///< It has a pace of its own, and rests nowhere before the caption.
+        std::int64_t endStep = 0;  ///< A motion to a result ends here. It is 0 for any other play.
     };
 
     Playing* playing() { return std::get_if<Playing>(&m_state); }
@@ -95,6 +96,7 @@ private:
         return can().hasScript ? m_branches.askingOf(m_branches.shownId()) : std::nullopt;
     }
     void start();
+    void startMotion(const SimulatedSource::Way& way);
     void stop(Phrase why);
     /// Pauses and lets `move` move the shown run. A compared run follows.
     Unit jump(const LockStep::Move& move);

@@ -39,8 +39,16 @@ public:
     void previousCaption() const;
     /// To the caption with this number, from 1; 0 is the start of the run.
     Unit seekCaption(int number) const;
-    /// The sum of Played::cost from here to the shown run's next caption. It plays a copy, up to a limit.
+    /// The sum of costInMotion() from here to the shown run's next caption. It plays a copy, up to a limit.
     double costOfWayToCaption() const;
+    struct Way {
+        double cost = 0;
+        std::int64_t endStep = 0;
+    };
+    /// The same for the result of the user's last action. Without a result, the way ends where nothing more happens.
+    Way wayToResult() const;
+    /// The cost of the shown run's events from `first` on. What the lesson's picture leaves out counts as routine.
+    double costInMotion(EventId first) const;
     /// Whether playNext() is passing over the repeats of a loop.
     bool skipsLoop() const { return m_loops.isSkipping(shown().lab); }
 

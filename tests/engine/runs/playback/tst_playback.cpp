@@ -74,6 +74,17 @@ private slots:
         QCOMPARE(deck.lab().world().now().us, 1'000'000);
     }
 
+    void aMotionDoesNotDwellOnWhatThePictureLeavesOut() {
+        const auto secondsWith = [](const std::string& details) {
+            Deck deck("servers 3\ndetails " + details +
+                      "\nstart S1 S2\nrun 1s\nsay \"Two\"\nstart S3\nrun 1s\nsay \"Three\"\n");
+            deck.playback.nextCaption(false);
+            for (deck.playback.playToCaption(); deck.playback.isPlaying();) deck.pass(100);
+            return deck.nowUs / 1'000'000;
+        };
+        QVERIFY(secondsWith("none") + 2 <= secondsWith("sync"));
+    }
+
     void aSecondPressSkipsTheRestOfTheMotion() {
         Deck deck(kTwoCaptions);
         deck.playback.nextCaption(false);
