@@ -50,6 +50,17 @@ int leastWidthOf(const Scrubber& slider, Shell& shell) {
     return std::max(windowWidth / 9, std::min(wanted, windowWidth - others));
 }
 
+FrameButton* makeNextButton(Shell& shell) {
+    FrameButton* next = (new FrameButton(shell.actions.action("run.next")))->asPrimary()->withWidth(7);
+    QObject::connect(&shell, &Shell::refreshed, next, [&shell, next, wasPlaying = false]() mutable {
+        const bool plays = shell.progress().playing;
+        setStyleProperty(*next, "primary", !plays || !shell.mode.layout().isQuiet);
+        // A click that began before an answer was on the screen must not pass it.
+        if (std::exchange(wasPlaying, plays) && !plays && shell.progress().asking) next->setDown(false);
+    });
+    return next;
+}
+
 }  // namespace
 
 CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
@@ -72,7 +83,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     QHBoxLayout* buttons = captionRow(m_buttons);
     buttons->addWidget((new FrameButton(shell.actions.action("run.back")))->withWidth(5));
     buttons->addWidget(m_play = (new FrameButton(shell.actions.action("run.play")))->withWidth(5));
-    buttons->addWidget((new FrameButton(shell.actions.action("run.next")))->asPrimary()->withWidth(7));
+    buttons->addWidget(makeNextButton(shell));
     QHBoxLayout* position = captionRow(m_position);
     position->addWidget(m_speed = (new FrameButton)->withWidth(4.5));
     m_speed->setObjectName(QStringLiteral("speed"));

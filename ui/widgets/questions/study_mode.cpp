@@ -96,12 +96,15 @@ void StudyMode::choose(std::size_t option) {
 
 bool StudyMode::isWatching() const {
     const bool plays = m_shell.progress().playing || m_shell.bench.feed.waits();
-    return isAlone() && m_attempt.settled && plays && m_poll.question() && !m_poll.isRevealed();
+    return isAlone() && m_attempt.first && plays && m_poll.question() && !m_poll.isRevealed();
 }
 
 bool StudyMode::mayContinue() {
     // A student who answers and then presses Next wants to see the run, which the answer has already started.
-    if (isWatching() && !std::exchange(m_attempt.wasToldToWatch, true)) {
+    // A newcomer's motion is short and cannot be skipped, because a press that came too late would pass the answer.
+    const bool maySkip = m_attempt.wasToldToWatch && !m_shell.part<RunActions>().playsToCaptions();
+    if (isWatching() && (!maySkip || m_shell.bench.feed.waits())) {
+        m_attempt.wasToldToWatch = true;
         m_shell.refresh();
         return false;
     }
@@ -113,7 +116,9 @@ bool StudyMode::mayContinue() {
 
 QString StudyMode::words() const {
     if (isWatching() && m_attempt.wasToldToWatch)
-        return tr("Watch what happens, or click Next again to skip to the result.");
+        return m_shell.part<RunActions>().playsToCaptions()
+                   ? tr("Watch what happens. The answer comes by itself.")
+                   : tr("Watch what happens, or click Next again to skip to the result.");
     if (!isAlone() || !m_poll.takesVotes()) return {};
     const QString help = lessonText(m_poll.question()->hint);
     if (m_attempt.first) return m_attempt.settled ? QString() : tr("Think again: %1").arg(help);
