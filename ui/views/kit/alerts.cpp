@@ -38,21 +38,27 @@ bool stillMatters(const PropertyView& property, const ViewInput& in) {
 
 /// The first rule and the first violation lead, because either is misread without the other.
 std::vector<Alert> alertsOf(const ViewInput& in) {
+    // The rules and the ensemble's guarantees are named in terms that come late on the path.
+    const bool isForNewcomer = in.options.isQuiet && !in.shows(Detail::Epochs);
     std::vector<Alert> alerts;
     alerts.reserve(in.options.variants.size());
     for (const StageVariant& variant : in.options.variants)
         alerts.push_back(
-            {{.kind = HitKind::Variant, .path = variant.name}, variant.word, meaningOf(variantByName(variant.name))});
+            {{.kind = HitKind::Variant, .path = variant.name},
+             isForNewcomer && variantByName(variant.name).seal ? ViewText::tr("A rule is disabled.") : variant.word,
+             meaningOf(variantByName(variant.name))});
     std::vector<PropertyView> violated = in.cluster.properties;
     std::erase_if(violated, [&in](const PropertyView& property) { return !stillMatters(property, in); });
     std::ranges::stable_sort(violated, {}, &PropertyView::violated);
     for (const PropertyView& entry : violated) {
         const std::optional<Property> property = propertyByName(entry.id);
         if (!property) continue;
+        const bool isUnnamed = isForNewcomer && propertyGroup(*property) == PropertyGroup::Ensemble;
+        const QString text = isUnnamed ? ViewText::tr("A guarantee is violated.") : violationText(*property);
+        if (isUnnamed && std::ranges::count(alerts, text, &Alert::text) > 0) continue;
         const bool isFirst = &entry == &violated.front() && !alerts.empty();
-        alerts.insert(
-            isFirst ? alerts.begin() + 1 : alerts.end(),
-            {{.kind = HitKind::Property, .path = entry.id}, violationText(*property), propertySentence(*property)});
+        alerts.insert(isFirst ? alerts.begin() + 1 : alerts.end(),
+                      {{.kind = HitKind::Property, .path = entry.id}, text, propertySentence(*property)});
     }
     return alerts;
 }

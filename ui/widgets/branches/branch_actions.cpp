@@ -51,7 +51,7 @@ void BranchActions::addWays() {
                             .isShown =
                                 [this, hasLeftAnother] {
                                     return hasLeftAnother() &&
-                                           (wayBack() != BranchInfo::kLesson ||
+                                           (wayBack() != BranchInfo::kLesson || m_shell.mode.layout().isQuiet ||
                                             m_shell.progress().branch.parent == BranchInfo::kLesson);
                                 },
                             .leadsAway = true},
@@ -116,8 +116,9 @@ void BranchActions::addComparing() {
                             .rank = 2,
                             .isShown =
                                 [this, compares] {
+                                    const bool hasParent = m_shell.progress().branch.parent != BranchInfo::kNone;
                                     return compares() ||
-                                           (m_shell.progress().branch.parent != BranchInfo::kNone && !isOwnAttempt());
+                                           (hasParent && !isOwnAttempt() && !m_shell.mode.layout().isQuiet);
                                 },
                             .leadsAway = true},
                  .isEnabled = canCompare},

@@ -6,6 +6,7 @@
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/playback/caption_label.h"
+#include "ui/widgets/playback/detour.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/scrubber.h"
 #include "ui/widgets/shell/shell.h"
@@ -125,6 +126,7 @@ QString CaptionBar::comingCaption() const {
 
 QString CaptionBar::currentCaption() const {
     if (QString coming = comingCaption(); !coming.isEmpty()) return coming;
+    if (QString own = detourCaption(m_shell); !own.isEmpty()) return own;
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison)
         return stepCaptionOf(feed.trace(), *feed.view(), feed.progress(),
@@ -165,9 +167,11 @@ void CaptionBar::refresh() {
 
     showClock();
     auto* slider = findChild<Scrubber*>();
+    slider->setVisible(m_shell.mode.state().followsLesson || !isOnDetour(m_shell));
     slider->setMinimumWidth(leastWidthOf(*slider, m_shell));
     // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
-    const bool keepsRoom = m_presents && m_options && !layout.options && m_shell.mode.state().followsLesson;
+    const bool keepsRoom =
+        m_presents && m_options && !layout.options && (m_shell.mode.state().followsLesson || layout.isQuiet);
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
     int height = m_textPixels * (m_presents ? 13 : 16) / 5;
     if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);

@@ -4,6 +4,7 @@
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/detour.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/shell/features.h"
@@ -84,6 +85,7 @@ void installPlayback(Shell& shell) {
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);
     addUndoActions(shell);
+    followDetours(shell);
     shell.addForSimulator([&shell] { new BookmarkActions(shell); });
     addBusyMessage(shell);
 }

@@ -1,28 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/run_actions.h"
 
+#include "ui/widgets/playback/detour.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace zab {
+namespace {
+
+// The quiet window has no Play button and no clock, so Next says that time runs.
+QString labelOfNextButton(Shell& shell) {
+    const Progress& progress = shell.progress();
+    if (progress.playing && shell.mode.layout().isQuiet) return RunActions::tr("Playing…");
+    if (isAtEndOfDetour(shell)) return RunActions::tr("Resume the lesson");
+    const bool isAtQuestion = progress.asking && progress.asking->stage == Asking::Stage::Open;
+    return isAtQuestion ? RunActions::tr("Show me") : RunActions::tr("Next");
+}
+
+}  // namespace
 
 RunActions::RunActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     addSteps();
     shell.actions.addMenu({"speed", QT_TRANSLATE_NOOP("Shell", "Speed and step size"), {"simulate", 5}});
     addSpeeds();
     addStepSizes();
+    // A key that a student has held down since before an answer must not pass it.
+    connect(&shell, &Shell::refreshed, this, [&shell] {
+        const bool repeats = !shell.mode.state().studies() || !shell.mode.state().hasQuestion;
+        for (const char* id : {"run.next", "run.step"}) shell.actions.action(id).setAutoRepeat(repeats);
+    });
 }
 
 // Page Down and Page Up are the keys of a clicker.
 void RunActions::addSteps() {
     Actions& actions = m_shell.actions;
     LabClient& client = m_shell.bench.client;
-    const auto isAtQuestion = [this] {
-        const std::optional<Asking>& asking = m_shell.progress().asking;
-        return asking && asking->stage == Asking::Stage::Open;
-    };
     actions.add({.id = "run.play",
                  .label = [this] { return m_shell.progress().playing ? tr("Pause") : tr("Play"); },
                  .keys = "Space",
@@ -38,7 +52,7 @@ void RunActions::addSteps() {
                  .tip = QT_TRANSLATE_NOOP("Shell", "Steps forward. At a question, reveals the answer."),
                  .keys = "PgDown",
                  .menu = {"simulate", 2},
-                 .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }},
+                 .button = {.label = [this] { return labelOfNextButton(m_shell); }},
                  .repeats = true},
                 [this] {
                     if (mayContinue()) goOn();
@@ -168,7 +182,17 @@ bool RunActions::playsToCaptions() const {
 
 void RunActions::goOn() {
     if (m_sequel && m_sequel()) return;
-    if (playsToCaptions()) m_shell.bench.client.ask(PlayToCaption{});
+    if (isAtEndOfDetour(m_shell)) {
+        if (!m_shell.bench.feed.waits()) m_shell.actions.action("branch.back").trigger();
+        return;
+    }
+    // The engine may have reached the caption before the window shows it, so a skip names its target.
+    const Progress& shown = m_shell.progress();
+    const bool awaitsAnswer = shown.asking && shown.asking->stage != Asking::Stage::Revealed;
+    const bool skips =
+        shown.playing && shown.branch.tells && shown.beat < shown.beats && (awaitsAnswer || playsToCaptions());
+    if (skips) m_shell.bench.client.ask(SeekToCaption{shown.beat + 1});
+    else if (playsToCaptions()) m_shell.bench.client.ask(PlayToCaption{});
     else m_shell.bench.client.ask(GoOn{engineSize()});
 }
 
@@ -177,6 +201,7 @@ void RunActions::step(bool forward) {
     LabClient& client = m_shell.bench.client;
     if (forward && m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
     if (playsToCaptions() && forward) return goOn();
+    if (isOnDetour(m_shell)) return stepBackOnDetour(m_shell);
     // Before its first caption, a lesson has no picture that a newcomer could read.
     const bool isAtFirst = m_shell.progress().beat <= 1 && !m_shell.progress().playing && !m_shell.bench.feed.waits();
     if (playsToCaptions()) return isAtFirst ? client.ask(SeekToCaption{1}) : client.ask(PreviousBeat{});

@@ -88,11 +88,13 @@ void StudyPath::followRun() {
     const Progress& progress = m_shell.progress();
     if (!m_shell.bench.feed.waits() && std::exchange(m_mayRejoin, false)) rejoin();
     const std::optional<std::size_t> stop = shownStop();
-    const CourseLesson* lesson = progress.branch.script ? courseLessonOf(progress.branch.script->file) : nullptr;
-    m_shell.mode.set(&WindowState::isOnPath, stop.has_value());
+    // A branch that keeps the lesson's picture is still a part of that lesson.
+    const bool keepsPicture = progress.simpleDetails != progress.details;
+    const BranchInfo& told = keepsPicture ? progress.branches.front() : progress.branch;
+    const CourseLesson* lesson = told.script ? courseLessonOf(told.script->file) : nullptr;
+    m_shell.mode.set(&WindowState::isOnPath, stopOf(told).has_value());
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
     m_shell.frame.setPlace(stop ? placeText(*stop) : QString());
-    offerWayBack();
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
@@ -102,21 +104,6 @@ void StudyPath::followRun() {
     const bool explainsAnswer = progress.asking && progress.asking->stage == Asking::Stage::Revealed;
     if (m_shell.mode.layout().isQuiet && m_shell.mode.state().sideDrawer == "details" && !explainsAnswer)
         m_shell.mode.set(&WindowState::sideDrawer, std::string());
-}
-
-// The whole window comes as a shock to a newcomer who has clicked one power button.
-void StudyPath::offerWayBack() {
-    const WindowState& state = m_shell.mode.state();
-    const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
-    const bool hasStrayed = m_shell.progress().branch.parent == BranchInfo::kLesson && opened && stopOf(*opened);
-    if (!hasStrayed || !state.studies() || state.isHome || state.wantsEverything)
-        return m_shell.messages.withdraw("path");
-    m_shell.messages.post(
-        {.owner = "path",
-         .text =
-             tr("This is your own experiment, so ZabLab shows everything. The lesson is waiting where you left it."),
-         .offers = {{tr("Back to lesson"), [this] { m_shell.actions.action("branch.back").trigger(); }}},
-         .takesRoom = true});
 }
 
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.

@@ -36,7 +36,6 @@ private:
     std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
     void rejoin();
     void followRun();
-    void offerWayBack();
     bool leaveEndedLesson();
     bool isRetrying() const;
     void retry(std::size_t index);

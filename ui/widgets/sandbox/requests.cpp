@@ -5,6 +5,7 @@
 #include "engine/simulator/world/command_traits.h"
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
@@ -116,7 +117,7 @@ void Requests::adopt(const Command& command) {
 void Requests::begin(const Command& request, bool keepsPlaying) {
     dismiss();
     m_request = request;
-    m_plays = !areHeld() && !keepsPlaying;
+    m_plays = !areHeld() && !keepsPlaying && !m_shell.part<RunActions>().playsToCaptions();
 }
 
 void Requests::dismiss() {

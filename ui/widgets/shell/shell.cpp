@@ -135,7 +135,9 @@ void Shell::followRun() {
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
     const bool isToldByGuide = mode.state().isRunOfGuide && progress().branch.tells;
     mode.set(&WindowState::followsLesson, (isLesson(progress().branch) && isBesideLesson) || isToldByGuide);
-    mode.set(&WindowState::hasDetailsLeftOut, !progress().details.isEverything());
+    const bool isForNewcomer = mode.state().isOnPath || mode.state().isStory;
+    const ShownDetails& details = isForNewcomer ? progress().simpleDetails : progress().details;
+    mode.set(&WindowState::hasDetailsLeftOut, !details.isEverything());
     mode.set(&WindowState::hasQuestion, progress().asking.has_value());
     mode.set(&WindowState::realServers, showsReal() ? static_cast<int>(bench.feed.view()->servers.size()) : 0);
     for (const PanelSpec& panel : frame.panels())

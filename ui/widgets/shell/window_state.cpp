@@ -47,11 +47,11 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.topBar = !layout.fullScreen;
     layout.controlTextPixels = layout.fullScreen ? std::max(13, state.size.height() / 72) : layout.textPixels;
     layout.isQuiet = (state.isOnPath || state.isStory) && !state.showsEverything();
-    layout.hasMessageRow = state.followsLesson;
+    layout.hasMessageRow = state.followsLesson || layout.isQuiet;
     const bool hasRoomToSpare = state.bottomDrawer.empty() && state.size.height() >= 36 * layout.textPixels;
     if (layout.hasMessageRow && hasRoomToSpare)
         layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
-    layout.actionStrip = !state.followsLesson;
+    layout.actionStrip = !state.followsLesson && !layout.isQuiet;
     layout.options = state.hasQuestion;
     layout.presenterNotes = state.hasPresenterView && layout.hasClassWindow && state.isScreenPrivate;
     layout.presenterStrip = state.hasPresenterView && !layout.presenterNotes;

@@ -45,7 +45,7 @@ void addShowEverything(Shell& shell) {
 
 void showLessonDetails(const Shell& shell, StageView& stage) {
     const Progress& progress = shell.progress();
-    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.details);
+    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.simpleDetails);
     stage.set(&StageOptions::isQuiet, shell.mode.layout().isQuiet);
     const Command* invited = progress.invites && progress.nextClick ? &*progress.nextClick : nullptr;
     const Command* shown = stage.options().invited.get();
@@ -58,7 +58,10 @@ void showLessonDetails(const Shell& shell, StageView& stage) {
 void followLessonDetails(Shell& shell, TwinStages& stages) {
     addShowEverything(shell);
     QObject::connect(&shell, &Shell::refreshed, &stages, [&shell, &stages] {
+        const bool wasQuiet = stages.stage().options().isQuiet;
         for (StageView* stage : stages.findChildren<StageView*>()) showLessonDetails(shell, *stage);
+        if (stages.stage().options().isQuiet != wasQuiet)
+            stages.controller().retranslate();  // The badge depends on it.
     });
     QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &stages,
                      [&shell, &stages] { stages.stage().set(&StageOptions::highlights, shell.progress().highlights); });

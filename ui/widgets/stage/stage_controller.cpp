@@ -209,7 +209,7 @@ void StageController::showView() {
     }
     if (m_bench.lens.pointed() != Selection()) showPointed();
     const bool isAsked = feed.progress().asks || (other() && other()->m_bench.feed.progress().asks);
-    m_stage.set(&StageOptions::badge, badgeOf(feed.progress(), isAsked));
+    m_stage.set(&StageOptions::badge, m_stage.options().isQuiet && !other() ? ConditionBadge() : badgeOf(feed.progress(), isAsked));
     m_stage.setView(feed.view(), feed.trace(), feed.differences());
 }
 

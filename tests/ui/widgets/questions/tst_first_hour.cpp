@@ -22,19 +22,6 @@ private slots:
         QVERIFY(state().isOnPath && !stage().options().invited);
     }
 
-    void anyOtherCrashStartsABranchThatShowsEverything() {
-        beginPath();
-        goTo("Now each server has a row");
-        QVERIFY(!stage().options().details.isEverything());
-        clickPower(2);
-        QVERIFY(progress().branch.id != BranchInfo::kLesson);
-        QVERIFY(stage().options().details.isEverything() && !shell().mode.layout().isQuiet);
-        shell().messages.takeOffer("path", 0);
-        rest();
-        QVERIFY(shell().mode.layout().isQuiet && message("path").isEmpty());
-        QVERIFY(caption().startsWith("Now each server has a row"));
-    }
-
     void aMoveInAChallengeHasNotLeftThePath() {
         beginPath();
         trigger("challenge.continue");
