@@ -4,6 +4,8 @@
 #include "tests/ui/views/view_fixture.h"
 #include "ui/features/course/curriculum.h"
 
+#include <set>
+
 using namespace zab;
 
 class TestPlainViews : public ViewFixture {
@@ -24,6 +26,15 @@ class TestPlainViews : public ViewFixture {
             moment.ownView = player.chosenView().value_or(moment.ownView);
         }
         return moments;
+    }
+
+    /// Plays the lines on a serving ensemble, whose last server leads and has the client C1.
+    static tests::Moment servingAfter(int servers, const std::string& lines, const std::string& details = {}) {
+        const std::string count = std::to_string(servers);
+        tests::Moment moment = tests::momentAfter("servers " + count + "\nstart all\nrun until quiet\nC1 connect S" +
+                                                  count + "\nrun until quiet\n" + lines);
+        if (!details.empty()) moment.options.details = {tests::scriptOf("servers 1\ndetails " + details + "\n"), 1};
+        return moment;
     }
 
 private slots:
@@ -55,6 +66,31 @@ private slots:
                 }
             }
         }
+    }
+
+    void anEntryHasTheSameFillInEveryViewWithAnyDetails() {
+        // The COMMIT for /a has not reached S2, and /b is on the leader's disk alone.
+        const std::string lines =
+            "C1 create /a\nrun until S1 S2 S3 fsynced 1.2\ncut S2-S3\nrun 50ms\n"
+            "fsync S1 2s\nC1 create /b\nrun 50ms\n";
+        const Theme theme = Theme::light();
+        std::set<QRgb> ofUncommitted;
+        for (const char* details : {"", "logs", "logs zxids epochs"}) {
+            const tests::Moment moment = servingAfter(3, lines, details);
+            for (const ViewKind kind : {ViewKind::Writes, ViewKind::Logs}) {
+                const StageScene scene = sceneOf(kind, moment);
+                const auto fillOf = [&scene](int server, int counter) {
+                    const ShapeGroup* entry = scene.find(
+                        {.kind = HitKind::LogCell, .server = ServerId{server}, .zxid = Zxid::make(1, counter)});
+                    return entry ? entry->shapes.front().fill : QColor();
+                };
+                for (const int server : {1, 2, 3}) QCOMPARE(fillOf(server, 2), theme.color(Ink::LogCell));
+                QCOMPARE(fillOf(1, 3), theme.color(Ink::Surface));
+                QVERIFY(fillOf(3, 3).isValid() && fillOf(3, 3) != fillOf(1, 3) && fillOf(3, 3) != fillOf(3, 2));
+                ofUncommitted.insert(fillOf(3, 3).rgb());
+            }
+        }
+        QCOMPARE(std::ssize(ofUncommitted), 1);
     }
 
     void aStandaloneServerIsNoLeaderInAnyView() {

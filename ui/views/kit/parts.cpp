@@ -272,14 +272,46 @@ bool isPing(const PacketView& packet) {
 
 // --- Log entries -----------------------------------------------------------------------------------------------------
 
-Tone toneOf(const Canvas& canvas, LogLook look, Ink ink) {
-    if (look == LogLook::Applied) return canvas.solid(ink, Theme::textInkOn(ink));
-    Tone tone = canvas.tinted(ink);
-    if (look < LogLook::Fsynced) tone.fill = canvas.color(Ink::Surface);
-    return tone;
+EntryState entryStateOf(const LogCell& entry, const ServerView& server) {
+    if (entry.doomed) return EntryState::Doomed;
+    // A follower can apply an entry before its own disk has it, so `look` does not tell.
+    if (entry.look < LogLook::Fsynced || entry.zxid > server.lastSynced) return EntryState::NotOnDisk;
+    if (entry.committed) return EntryState::Committed;
+    return entry.isDescribed || entry.neverCommits ? EntryState::NotCommitted : EntryState::Unsure;
 }
 
-Edge edgeOf(LogLook look) { return look < LogLook::Fsynced ? Edge::Dashed : Edge::Thin; }
+QString entryStateWord(EntryState state) {
+    switch (state) {
+        case EntryState::Committed: return ViewText::tr("committed");
+        case EntryState::NotCommitted: return ViewText::tr("not committed");
+        case EntryState::Unsure: return ViewText::tr("may be committed");
+        case EntryState::NotOnDisk: return ViewText::tr("not on disk yet");
+        case EntryState::Doomed: return ViewText::tr("will be removed");
+    }
+    return {};
+}
+
+// Amber and vermilion are left out: they mark evidence and removals.
+Ink epochInk(Epoch epoch) {
+    constexpr std::array kInks{Ink::Observing, Ink::LogCell, Ink::Sync, Ink::Ack};
+    return kInks.at(static_cast<std::size_t>(epoch) % kInks.size());
+}
+
+Ink entryInk(const ViewInput& in, Zxid zxid) {
+    return in.shows(Detail::Epochs) ? epochInk(zxid.epoch()) : Ink::LogCell;
+}
+
+Tone toneOf(const Canvas& canvas, EntryState state, Ink ink) {
+    if (state == EntryState::Committed && ink == Ink::Sync) {  // Small black letters are hard to read on this purple.
+        const QColor darker = canvas.color(ink).darker(120);
+        return {darker, darker, Qt::white};
+    }
+    if (state == EntryState::Committed) return canvas.solid(ink, Theme::textInkOn(ink));
+    Tone tone = canvas.tinted(state == EntryState::Doomed ? Ink::Down : ink);
+    if (state == EntryState::NotOnDisk) tone.fill = canvas.color(Ink::Surface);
+    tone.isDashed = state == EntryState::NotOnDisk || state == EntryState::Unsure;
+    return tone;
+}
 
 void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell) {
     const QString name = shownWriteName(in, entry.zxid);
@@ -288,10 +320,10 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1 in %2's log").arg(name, serverWord(server, in.cluster.myIds)),
                         writeWord(entry) + QLatin1Char('\n') + logLookWord(entry.look));
-    // A plain picture has no legend, so it tells only whether the entry is on disk, and says so in words.
-    const bool isSaving = entry.look < LogLook::Fsynced, hasWord = in.isPlain() && cell.height() >= 2.4;
-    const LogLook look = in.isPlain() && !isSaving ? LogLook::Applied : entry.look;
-    canvas.box(cell, toneOf(canvas, look), edgeOf(look), 0.35);
+    const EntryState state = entryStateOf(entry, *in.server(server));
+    // A plain picture has no legend, so it says in words that an entry is not on disk yet.
+    const bool isSaving = state == EntryState::NotOnDisk, hasWord = in.isPlain() && cell.height() >= 2.4;
+    canvas.box(cell, toneOf(canvas, state, entryInk(in, entry.zxid)), Edge::Thin, 0.35);
     const double half = cell.height() / 2;
     canvas.userText(hasWord && isSaving ? lineOf(cell, 0.15, half) : cell, name,
                     {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
@@ -300,19 +332,17 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
                     {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
 }
 
-void drawLogLegend(Canvas& canvas, const QRectF& line) {
-    const std::array entries{std::pair(LogLook::Applied, ViewText::tr("applied")),
-                             std::pair(LogLook::Fsynced, ViewText::tr("on disk")),
-                             std::pair(LogLook::Appended, ViewText::tr("writing"))};
+void drawLogLegend(Canvas& canvas, const QRectF& line, std::vector<EntryState> states) {
     const Type type = softType(canvas);
     double width = -1;
-    for (const auto& entry : entries) width += canvas.widthOf(entry.second, type) + 2.4;
-    if (width > line.width()) return;
+    for (const EntryState state : states) width += canvas.widthOf(entryStateWord(state), type) + 2.4;
+    for (; !states.empty() && width > line.width(); states.pop_back())
+        width -= canvas.widthOf(entryStateWord(states.back()), type) + 2.4;
     canvas.begin({});
     double x = line.right() - width;
-    for (const auto& [look, word] : entries) {
-        canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, look), edgeOf(look), 0.2);
-        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {word}, type) + 2.4;
+    for (const EntryState state : states) {
+        canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, state), Edge::Normal, 0.2);
+        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {entryStateWord(state)}, type) + 2.4;
     }
 }
 

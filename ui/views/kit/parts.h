@@ -70,11 +70,18 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
 bool isPing(const PacketView& packet);
 
-/// An entry is filled if it is applied, tinted if it is on disk, and dashed while it is being written.
-Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
-Edge edgeOf(LogLook look);
+/// In every view, an entry is solid once it is committed, pale while it is only on disk, and empty before that.
+enum class EntryState : std::uint8_t { Committed, NotCommitted, Unsure, NotOnDisk, Doomed };
+EntryState entryStateOf(const LogCell& entry, const ServerView& server);
+QString entryStateWord(EntryState state);
+Ink epochInk(Epoch epoch);
+/// Returns the color of the entry's epoch, or one color for all while a lesson leaves epochs out.
+Ink entryInk(const ViewInput& in, Zxid zxid);
+Tone toneOf(const Canvas& canvas, EntryState state, Ink ink = Ink::LogCell);
 void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell);
-/// Draws the legend for the three looks of a log entry, from the right end of `line`.
-void drawLogLegend(Canvas& canvas, const QRectF& line);
+/// Draws the legend for as many of these states as fit, at the right end of `line`.
+void drawLogLegend(Canvas& canvas, const QRectF& line,
+                   std::vector<EntryState> states = {EntryState::Committed, EntryState::NotCommitted,
+                                                     EntryState::NotOnDisk});
 
 }  // namespace zab

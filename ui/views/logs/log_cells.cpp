@@ -12,39 +12,6 @@ namespace {
 
 constexpr double kEntryLine = 1.25;
 
-enum class EntryState : std::uint8_t { Committed, NotCommitted, Unsure, NotOnDisk, Doomed };
-
-EntryState entryStateOf(const LogCell& entry, const ServerView& server) {
-    if (entry.doomed) return EntryState::Doomed;
-    // A follower can apply an entry before its own disk has it, so `look` does not tell.
-    if (entry.look < LogLook::Fsynced || entry.zxid > server.lastSynced) return EntryState::NotOnDisk;
-    if (entry.committed) return EntryState::Committed;
-    return entry.isDescribed || entry.neverCommits ? EntryState::NotCommitted : EntryState::Unsure;
-}
-
-QString entryStateWord(EntryState state) {
-    switch (state) {
-        case EntryState::Committed: return ViewText::tr("committed");
-        case EntryState::NotCommitted: return ViewText::tr("not committed");
-        case EntryState::Unsure: return ViewText::tr("may be committed");
-        case EntryState::NotOnDisk: return ViewText::tr("not on disk yet");
-        case EntryState::Doomed: return ViewText::tr("will be removed");
-    }
-    return {};
-}
-
-void drawEntryBox(Canvas& canvas, const QRectF& box, EntryState state, Ink ink, double radius) {
-    Tone tone = canvas.tinted(state == EntryState::Doomed ? Ink::Down : ink);
-    if (state == EntryState::Committed) tone = canvas.solid(ink, Theme::textInkOn(ink));
-    if (state == EntryState::Committed && ink == Ink::Sync) {  // small black letters are hard to read on this purple
-        const QColor darker = tone.fill.darker(120);
-        tone = {darker, darker, Qt::white};
-    }
-    if (state == EntryState::NotCommitted) tone.fill = canvas.color(Ink::Surface);
-    canvas.box(box, tone, state == EntryState::NotOnDisk || state == EntryState::Unsure ? Edge::Dashed : Edge::Normal,
-               radius);
-}
-
 /// Draws the zxid, and returns the room for `lines` more lines below it, of which some may not fit.
 QRectF drawEntryZxid(Canvas& canvas, const QRectF& cell, Zxid zxid, int lines, const QColor& color = {},
                      bool isStruck = false) {
@@ -84,14 +51,14 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
-/// Only the newest write is strong, and says what it does. The rest is history.
+/// Only the newest write is outlined, and says what it does. The rest is history.
 void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, EntryState state, const QRectF& cell) {
     const bool isNewest = std::ranges::none_of(in.cluster.servers, [&entry](const ServerView& server) {
         return !server.log.empty() && server.log.back().zxid > entry.zxid;
     });
-    const Ink ink = in.shows(Detail::Epochs) ? epochInk(entry.zxid.epoch()) : Ink::LogCell;
-    if (isNewest || state != EntryState::Committed) drawEntryBox(canvas, cell, state, ink, 0.45);
-    else canvas.box(cell, canvas.tinted(ink), Edge::Thin, 0.45);
+    Tone tone = toneOf(canvas, state, entryInk(in, entry.zxid));
+    if (isNewest) tone.edge = canvas.color(Ink::Text);
+    canvas.box(cell, tone, Edge::Normal, 0.45);
     const bool isShortLog =
         std::ranges::all_of(in.cluster.servers, [](const auto& one) { return one.log.size() <= 2; });
     const bool hasWrite = isNewest || isShortLog || !in.shows(Detail::Zxids);
@@ -123,7 +90,7 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     if (in.isPlain()) {
         drawPlainEntry(canvas, in, entry, state, cell);
     } else {
-        drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
+        canvas.box(cell, toneOf(canvas, state, entryInk(in, entry.zxid)), Edge::Normal, 0.45);
         drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
                        state == EntryState::NotCommitted && (entry.neverCommits || entry.zxid < in.cluster.committed));
     }
@@ -277,12 +244,6 @@ void drawSingleColumn(Canvas& canvas, const ViewInput& in, const LogRow& row, Zx
 
 }  // namespace
 
-// Amber and vermilion are left out: they mark evidence and removals.
-Ink epochInk(Epoch epoch) {
-    constexpr std::array kInks{Ink::Observing, Ink::LogCell, Ink::Sync, Ink::Ack};
-    return kInks.at(static_cast<std::size_t>(epoch) % kInks.size());
-}
-
 void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const std::vector<LogColumn>& columns,
                   const LogLane& lane) {
     int snapshots = 0;  // counted from the right, so that a new snapshot grows into the one that replaces the row
@@ -327,17 +288,7 @@ void drawLogCellLegend(Canvas& canvas, const std::vector<LogRow>& rows, const QR
     std::vector<EntryState> states{EntryState::Committed, EntryState::NotCommitted, EntryState::NotOnDisk};
     if (rows.front().isPartial) states.back() = EntryState::Unsure;
     if (removes) states.insert(states.begin(), EntryState::Doomed);
-    const Type type = softType(canvas);
-    double width = -1;
-    for (const EntryState state : states) width += canvas.widthOf(entryStateWord(state), type) + 2.4;
-    for (; !states.empty() && width > line.width(); states.pop_back())
-        width -= canvas.widthOf(entryStateWord(states.back()), type) + 2.4;
-    canvas.begin({});
-    double x = line.right() - width;
-    for (const EntryState state : states) {
-        drawEntryBox(canvas, {x, line.center().y() - 0.5, 1, 1}, state, Ink::LogCell, 0.2);
-        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {entryStateWord(state)}, type) + 2.4;
-    }
+    drawLogLegend(canvas, line, std::move(states));
 }
 
 }  // namespace zab

@@ -7,8 +7,6 @@
 
 namespace zab {
 
-Ink epochInk(Epoch epoch);
-
 /// Where a log is drawn. Copies come from the leader's row, whose middle is at `leaderY`.
 struct LogLane {
     double top = 0, height = 0, leaderY = 0;

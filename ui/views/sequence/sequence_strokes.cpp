@@ -101,7 +101,7 @@ void addColumnsToKey(Canvas& canvas, SequenceKey& key, const std::vector<Sequenc
     add(Lost, ViewText::tr("lost message"));
     if (std::ranges::count(columns, SequenceColumn::Kind::Disk, &SequenceColumn::kind) == 0) return;
     key.add(ViewText::tr("write on disk"), [&](const QLineF& on) {
-        canvas.box({on.x1(), on.y1() - 0.55, on.dx(), 1.1}, toneOf(canvas, LogLook::Fsynced), Edge::Thin, 0.3);
+        canvas.box({on.x1(), on.y1() - 0.55, on.dx(), 1.1}, toneOf(canvas, EntryState::NotCommitted), Edge::Thin, 0.3);
     });
 }
 

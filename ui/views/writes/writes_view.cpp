@@ -99,7 +99,7 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     if (in.isPlain() || std::ranges::all_of(in.cluster.servers, hasNoLog)) return;
     QRectF footer = roster.footer;
     canvas.begin({});
-    if (footer.width() >= 40) footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 40, 0, 0, 0)) + 1);
+    if (footer.width() >= 44) footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 44, 0, 0, 0)) + 1);
     drawLogLegend(canvas, footer);
 }
 

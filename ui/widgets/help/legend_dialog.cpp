@@ -6,6 +6,7 @@
 #include "ui/words/text/stage_words.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/marks.h"
+#include "ui/views/kit/parts.h"
 #include "ui/views/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
 #include "ui/widgets/controls/for_class.h"
@@ -84,6 +85,14 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent, bool isEnlarged)
         m_column = 3;
         m_grid->setColumnMinimumWidth(2, 18);
         addPackets();
+    }
+    addHeading(tr("Log entries (one color for each epoch)"));
+    const Canvas canvas(m_theme, {kSignWidth, kSignHeight}, false);
+    for (const EntryState state : {EntryState::NotOnDisk, EntryState::NotCommitted, EntryState::Committed}) {
+        const Tone tone = toneOf(canvas, state);
+        const Ink ink = state == EntryState::Committed ? Ink::OnLogCell : Ink::Text;
+        addRow(serverSign(m_theme, m_signRatio, QStringLiteral("1.7"), {tone.fill, tone.edge, {}}, ink, tone.isDashed),
+               entryStateWord(state));
     }
     addFutures();
     m_row = std::max(m_row, below);
