@@ -93,6 +93,17 @@ private slots:
         QCOMPARE(std::ssize(ofUncommitted), 1);
     }
 
+    void aCountIsAlwaysOutOfAllVoters() {
+        const std::string lines = "fsync S1 S2 2s\nC1 create /a\nrun 50ms\n";
+        for (const ViewKind kind : {ViewKind::Overview, ViewKind::Writes, ViewKind::All}) {
+            const QString text = textOf(sceneOf(kind, servingAfter(4, lines, "acks"), kLargeSize));
+            QVERIFY2(text.contains(QRegularExpression("2( of |/)4")), qPrintable(text));
+        }
+        const tests::Moment voting = tests::momentAfter("servers 5\nstart S1 S2\nrun 1s\n");
+        const QString text = textOf(sceneOf(ViewKind::Election, voting, {660, 400}));
+        QVERIFY2(text.contains("2/5") && !text.contains("2/3"), qPrintable(text));
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

@@ -173,7 +173,7 @@ private:
             const ProposalView& proposal = counter.proposal;
             const QString zxid = zxidWord(proposal.zxid);
             const auto counted = [&](const QString& form) {
-                return form.arg(proposal.acks.size()).arg(proposal.needed);
+                return form.arg(proposal.acks.size()).arg(m_leader->voters);
             };
             const QString count = counter.isCommitted ? ViewText::tr("done") : counted(ViewText::tr("%1 of %2"));
             const QRectF head(column.left(), m_roster.columnHeads.top(), m_ackPitch, m_roster.columnHeads.height());

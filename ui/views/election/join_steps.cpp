@@ -23,7 +23,7 @@ QRectF joinCellOf(const QRectF& line, int column) {
 
 JoinStep countOfBarrier(const ServerIds& passed, const ServerView& leader) {
     return {JoinStep::State::Happening, ViewText::tr("has %1, needs %2").arg(passed.size()).arg(leader.needed),
-            QStringLiteral("%1/%2").arg(passed.size()).arg(leader.needed)};
+            QStringLiteral("%1/%2").arg(passed.size()).arg(leader.voters)};
 }
 
 /// `leader` is nullptr if the server's leader does not lead, or no longer.

@@ -118,7 +118,7 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
         brief = ViewText::tr("quorum");
     } else if (in.cluster.knowsVoters) {
         words = ViewText::tr("has %1, needs %2").arg(box.count).arg(server.needed);
-        brief = QStringLiteral("%1/%2").arg(box.count).arg(server.needed);
+        brief = QStringLiteral("%1/%2").arg(box.count).arg(server.voters);
     }
     canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
     canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),

@@ -14,22 +14,24 @@ namespace zab {
 namespace {
 
 /// In full and in brief. During a reconfig, both server lists need their quorum.
-std::pair<QString, QString> ackCountWords(const AckCounter& counter, bool isRefused) {
+std::pair<QString, QString> ackCountWords(const AckCounter& counter, int voters, bool isRefused) {
     const ProposalView& proposal = counter.proposal;
     if (counter.isCommitted && isRefused) return {ViewText::tr("refused"), ViewText::tr("refused")};
     if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
     if (proposal.lists.size() == 2) {
-        const auto counted = [&proposal](const QString& form) {
-            const auto &old = proposal.lists[0], &next = proposal.lists[1];
-            return form.arg(old.first).arg(old.second).arg(next.first).arg(next.second);
+        const auto words = [](const std::pair<int, int>& list) {
+            return ViewText::tr("has %1, needs %2").arg(list.first).arg(list.second);
         };
-        return {
-            counted(ViewText::tr("old %1/%2, new %3/%4", "ACKs of ACKs needed, in the old and the new server list")),
-            counted(QStringLiteral("%1/%2, %3/%4"))};
+        const auto brief = [](const std::pair<int, int>& list) {
+            return QString::number(list.first) + QChar(list.first < list.second ? u'<' : u'≥') +
+                   QString::number(list.second);
+        };
+        const auto &old = proposal.lists[0], &next = proposal.lists[1];
+        return {ViewText::tr("old list %1; new list %2").arg(words(old), words(next)),
+                brief(old) + QLatin1Char(' ') + brief(next)};
     }
     const auto count = static_cast<int>(proposal.acks.size());
-    return {ViewText::tr("%1 of %2 ACKs").arg(count).arg(proposal.needed),
-            QStringLiteral("%1/%2").arg(count).arg(proposal.needed)};
+    return {ViewText::tr("%1 of %2 ACKs").arg(count).arg(voters), QStringLiteral("%1/%2").arg(count).arg(voters)};
 }
 
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
@@ -39,7 +41,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     // A refused write takes a zxid too, but only its error is committed.
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
-    const auto [count, brief] = ackCountWords(counter, isRefused);
+    const auto [count, brief] = ackCountWords(counter, leader.voters, isRefused);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);

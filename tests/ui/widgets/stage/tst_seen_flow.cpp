@@ -35,8 +35,8 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
-    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 of 3 ACKs.*/app = hello", "^S4.*1.3"}}},
-    {"01-largest-id", {{"^S1.S1.S1.(1/2|has 1, needs 2)", "^-.*id.1.2.3"}, {"^S2.*leader", "^S3.*off"}}},
+    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 of 5 ACKs.*/app = hello", "^S4.*1.3"}}},
+    {"01-largest-id", {{"^S1.S1.S1.(1/3|has 1, needs 2)", "^-.*id.1.2.3"}, {"^S2.*leader", "^S3.*off"}}},
     {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^S2.*snapshot up to 2.2"}}},
     {"03-round-and-epoch", {{"^-.*round 2", "^-.*zxid.1.2.1.2.1.5", "^S3.*zxid 1.5"}}},
     {"04-zxid", {{"^S1.*1.5", "^S2.1.5.*leader"}}},
@@ -45,7 +45,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"07-fourth-server", {{"^S1.*slow disk: 1 s", "^S2.*slow disk: 1 s"}}},
     {"08-committed-survives", {{"^S1.*create /paid", "^S2.*no link to S3.*no /paid"}}},
     {"09-no-answer",
-     {{"^S1.*1.2.*no /pizza", "^S3.*1 of 2 ACKs", "^-.*ACK 1.2.*ACK 1.2"},
+     {{"^S1.*1.2.*no /pizza", "^S3.*1 of 3 ACKs", "^-.*ACK 1.2.*ACK 1.2"},
       {"pizza..one", "^C1.*CONNECTIONLOSS"},
       {"^S2.*create /cola.not committed"}}},
     {"10-two-crowns",
