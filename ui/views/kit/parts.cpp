@@ -103,7 +103,7 @@ QString writeWord(const LogCell& entry) {
     if (!entry.isDescribed) return {};
     if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");
     if (entry.op == OpCode::CloseSession) return ViewText::tr("close session");
-    if (entry.op == OpCode::None || entry.op == OpCode::Error) return ViewText::tr("error record");
+    if (entry.op == OpCode::None || entry.op == OpCode::Error) return ViewText::tr("refused write");
     return QString::fromStdString(std::string(opName(entry.op)) + (entry.path.empty() ? "" : " ") + entry.path);
 }
 

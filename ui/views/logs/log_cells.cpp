@@ -51,6 +51,11 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
+/// A `disk` line names each znode after its zxid, so the name tells nothing more.
+bool isNamedAfterZxid(const LogCell& entry) {
+    return entry.path == "/t-" + std::to_string(entry.zxid.epoch()) + '-' + std::to_string(entry.zxid.counter());
+}
+
 /// Only the newest write is outlined, and says what it does. The rest is history.
 void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, EntryState state, const QRectF& cell) {
     const bool isNewest = std::ranges::none_of(in.cluster.servers, [&entry](const ServerView& server) {
@@ -61,14 +66,20 @@ void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, E
     canvas.box(cell, tone, Edge::Normal, 0.45);
     const bool isShortLog =
         std::ranges::all_of(in.cluster.servers, [](const auto& one) { return one.log.size() <= 2; });
-    const bool hasWrite = isNewest || isShortLog || !in.shows(Detail::Zxids);
+    const bool hasWrite = ((isNewest || isShortLog) && !isNamedAfterZxid(entry)) || !in.shows(Detail::Zxids);
+    const bool isOpen = state == EntryState::NotCommitted;
     QRectF room = lineOf(cell, (cell.height() - kEntryLine) / 2, kEntryLine, 0.2);
-    if (in.shows(Detail::Zxids)) room = drawEntryZxid(canvas, cell, entry.zxid, hasWrite ? 1 : 0);
+    const int lines = isOpen ? 2 : 1;
+    if (in.shows(Detail::Zxids)) room = drawEntryZxid(canvas, cell, entry.zxid, hasWrite ? lines : 0);
     if (!hasWrite || room.height() < kEntryLine) return;
+    const QRectF below = room.adjusted(0, kEntryLine, 0, 0);
+    room.setHeight(kEntryLine);
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
     const QString write = entry.path.empty() ? writeWord(entry) : shownCallWords(in, opName(entry.op), entry.path);
     canvas.text(room, {state == EntryState::Doomed ? entryStateWord(state) : write, shortPathWord(entry.path), {}},
                 type);
+    if (below.height() >= kEntryLine)
+        canvas.text(below, {entryStateWord(state), {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
 void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, const LogCell& entry, const QRectF& cell,

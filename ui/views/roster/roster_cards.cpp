@@ -17,27 +17,31 @@ namespace {
 constexpr double kSideTagWidth = 1.25;
 
 struct LetteredSide {
-    QString letter;
+    QString letter;  ///< It is empty if a check mark and a cross tell the sides apart, as in the Overview.
     ServerIds servers;
     SideQuorum quorum;
 };
 using LetteredSides = std::vector<LetteredSide>;
 
 /// The largest is A. Empty if there is no partition.
-LetteredSides letteredSidesOf(const ClusterView& cluster) {
+LetteredSides letteredSidesOf(const ViewInput& in) {
+    const ClusterView& cluster = in.cluster;
     std::vector<ServerIds> sides = networkSides(cluster);
     if (sides.size() < 2) return {};
     std::ranges::stable_sort(sides, std::greater(), &ServerIds::size);
     LetteredSides lettered;
     for (const ServerIds& side : sides)
         lettered.push_back({QChar(u'A' + static_cast<int>(lettered.size())), side, quorumOfSide(cluster, side)});
+    if (in.isPlain() && lettered.size() == 2 && lettered[0].quorum.exists != lettered[1].quorum.exists)
+        for (LetteredSide& side : lettered) side.letter.clear();
     return lettered;
 }
 
 void drawSideLetter(Canvas& canvas, const LetteredSide& side, const QRectF& box) {
-    canvas.box(box,
-               side.quorum.exists ? canvas.solid(Ink::Leading, Ink::OnLeading) : canvas.solid(Ink::Down, Ink::OnDown),
-               Edge::Thin, 0.3);
+    const Tone tone =
+        side.quorum.exists ? canvas.solid(Ink::Leading, Ink::OnLeading) : canvas.solid(Ink::Down, Ink::OnDown);
+    canvas.box(box, tone, Edge::Thin, 0.3);
+    if (side.letter.isEmpty()) return canvas.icon(box.center(), 0.9, side.quorum.exists ? "check" : "close", tone.text);
     canvas.text(box, {side.letter}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
@@ -188,7 +192,7 @@ void vacateRowsOfDrawnClients(Canvas& canvas, const ViewInput& in, Roster& roste
 }
 
 void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster) {
-    const LetteredSides sides = letteredSidesOf(in.cluster);
+    const LetteredSides sides = letteredSidesOf(in);
     const bool listsDiffer = voterListsDiffer(in.cluster);
     drawRosterSummary(canvas, in, sides, roster.summary);
     for (std::size_t i = 0; i < roster.clients.size(); ++i) drawRosterWire(canvas, roster, i, !sides.empty());
