@@ -104,6 +104,22 @@ private slots:
         QVERIFY2(text.contains("2/5") && !text.contains("2/3"), qPrintable(text));
     }
 
+    void aLessonGetsFourPhasesOnlyIfItNamesThem() {
+        const std::string lines = "crash S3\nrun until rule EpochIsMaxPlusOne\n";
+        const QString steps = textOf(sceneOf(ViewKind::Election, servingAfter(3, lines, "sync")));
+        QVERIFY2(steps.contains("Compare") && steps.contains("LEADERINFO"), qPrintable(steps));
+        const StageScene scene = sceneOf(ViewKind::Election, servingAfter(3, lines, "sync phases"), kPhoneSize);
+        QVERIFY2(textOf(scene).contains("1 2. Discovery 3 4"), qPrintable(textOf(scene)));
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, servingAfter(3, lines, "phases"))).contains("crash recovery"));
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, servingAfter(3, "crash S1\n", "phases"))).contains("broadcast"));
+    }
+
+    void heartbeatsAppearWithTheTimeouts() {
+        const std::string lines = "cut S1-S3\nrun 2s\n";
+        QVERIFY(textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets timeouts"))).contains("PING"));
+        QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets"))).contains("PING"));
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

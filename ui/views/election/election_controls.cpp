@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_controls.h"
 
+#include "ui/views/kit/leadership.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -61,6 +62,12 @@ bool isStageOfVoting(ElectionStage stage) {
     return stage != ElectionStage::NewEpoch && stage != ElectionStage::Synchronize && stage != ElectionStage::Serve;
 }
 
+Tone stripToneOf(const Canvas& canvas, bool isCurrent, bool isPassed) {
+    if (isCurrent) return canvas.solid(Ink::Text, Ink::Surface);
+    if (isPassed) return {canvas.color(Ink::Track), canvas.color(Ink::Track), canvas.color(Ink::Text)};
+    return {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
+}
+
 void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& progress, ElectionStage stage,
                    const QRectF& pill, TextSize size, bool isNeedless) {
     const bool isCurrent = progress.stage == stage, isPassed = progress.hasPassed(stage) && !isNeedless;
@@ -73,9 +80,7 @@ void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& 
     if (isSkipped) note = ViewText::tr("A server that joins an existing leader skips this step.");
     if (isNeedless) note = ViewText::tr("The reconfiguration named the leader, so nobody voted.");
     canvas.describe(name, isCurrent ? ViewText::tr("The election is at this step.") : note);
-    Tone tone{canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
-    if (isPassed) tone = {canvas.color(Ink::Track), canvas.color(Ink::Track), canvas.color(Ink::Text)};
-    if (isCurrent) tone = canvas.solid(Ink::Text, Ink::Surface);
+    Tone tone = stripToneOf(canvas, isCurrent, isPassed);
     if (isStuck) tone = isCurrent ? canvas.solid(Ink::Down, Ink::OnDown) : canvas.tinted(Ink::Down);
     canvas.box(pill, tone, isSkipped ? Edge::Dashed : Edge::Thin, pill.height() / 2);
     const Type type{size, isCurrent ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter};
@@ -124,6 +129,30 @@ void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) 
         const auto stage = static_cast<ElectionStage>(index);
         drawStagePill(canvas, in, progress, stage, pill, size, isHandover && isStageOfVoting(stage));
         pill.moveLeft(pill.right() + gap);
+    }
+}
+
+void drawPhaseStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    constexpr double kGap = 0.3, kNamed = 10;
+    const std::array phases{std::pair(Phase::Election, ViewText::tr("Election")),
+                            std::pair(Phase::Discovery, ViewText::tr("Discovery")),
+                            std::pair(Phase::Synchronization, ViewText::tr("Synchronization")),
+                            std::pair(Phase::Broadcast, ViewText::tr("Broadcast"))};
+    const std::optional<Phase> current = phaseOfEnsemble(in.cluster);
+    const double count = phases.size(), room = line.width() - (count - 1) * kGap;
+    // In a narrow view, the other phases shrink so that the current one keeps its name.
+    const double ofCurrent = std::max(room / count, current ? kNamed : 0);
+    QRectF pill = line;
+    int number = 0;
+    for (const auto& [phase, name] : phases) {
+        const bool isCurrent = phase == current;
+        pill.setWidth(isCurrent ? ofCurrent : (room - ofCurrent) / (count - 1));
+        canvas.begin(keyOf("phase", ++number), {}, pill);
+        canvas.describe(name, isCurrent ? ViewText::tr("The election is at this step.") : QString());
+        canvas.box(pill, stripToneOf(canvas, isCurrent, phase < current), Edge::Thin, pill.height() / 2);
+        canvas.text(pill, {QStringLiteral("%1. %2").arg(number).arg(name), QString::number(number)},
+                    {TextSize::Body, isCurrent ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
+        pill.moveLeft(pill.right() + kGap);
     }
 }
 

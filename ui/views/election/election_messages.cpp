@@ -12,6 +12,22 @@ namespace {
 
 constexpr Type kExchangeLabelType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 
+/// A lesson about the phases says what a packet is for, until it shows the names of packets.
+QString recoveryPacketWords(const ViewInput& in, MessageType type) {
+    if (showsTextbookPhases(in) && !in.shows(Detail::Packets)) {
+        switch (type) {
+            case MessageType::FollowerInfo:
+            case MessageType::ObserverInfo: return ViewText::tr("my last epoch");
+            case MessageType::LeaderInfo: return ViewText::tr("the new epoch");
+            case MessageType::AckEpoch: return ViewText::tr("epoch accepted");
+            case MessageType::NewLeader: return ViewText::tr("please confirm");
+            case MessageType::UpToDate: return ViewText::tr("start serving");
+            default: break;
+        }
+    }
+    return QString::fromUtf8(messageName(type));
+}
+
 class ElectionExchange {
 public:
     ElectionExchange(Canvas& canvas, const ViewInput& in, const Roster& roster, ElectionZone zone)
@@ -139,7 +155,7 @@ public:
             const QLineF way = wayOf(ends.first, ends.second);
             const bool isToLeader = m_in.server(ends.second)->state == ServerState::Leading;
             QStringList names;
-            for (const PacketView* packet : packets) names << QString::fromUtf8(messageName(packet->type));
+            for (const PacketView* packet : packets) names << recoveryPacketWords(m_in, packet->type);
             const QString words = widthOf(listText(names)) + 3 <= m_zone.width ? listText(names) : names.front();
             const double aside = widthOf(words) / 2 + 1.2;
             const QRectF pill = takePlace(words, way.pointAt(isToLeader ? std::min(0.5, aside / m_zone.width)

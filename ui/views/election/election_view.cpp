@@ -6,6 +6,7 @@
 #include "ui/views/election/election_parts.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/ballot_box.h"
+#include "ui/views/kit/candidates.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/roster/request_lines.h"
@@ -71,11 +72,17 @@ bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
 void drawBallotHeads(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionZones& zones) {
     const QRectF line = lineOf(roster.columnHeads, roster.columnHeads.height() - 1.15, 1.1);
     canvas.begin({});
+    if (!in.shows(Detail::Ballots)) {
+        canvas.text(zones.outcome().of(line), {ViewText::tr("Votes for"), {}}, softType(canvas));
+        return;
+    }
+    const bool hasName = in.shows(Detail::States);
+    const QString title =
+        hasName ? ViewText::tr("Ballot box: votes received from") : ViewText::tr("Votes received from");
+    const QString brief = hasName ? ViewText::tr("Ballot box") : QString();
     if (roster.columnHeads.height() >= 2.2 &&
-        canvas.text(zones.outcome().of(line).translated(0, -1.1),
-                    {ViewText::tr("Ballot box: votes received from"), ViewText::tr("Ballot box"), {}},
-                    softType(canvas)) > 0)
-        canvas.explainAs("vote");
+        canvas.text(zones.outcome().of(line).translated(0, -1.1), {title, brief, {}}, softType(canvas)) > 0)
+        canvas.explainAs(hasName ? "ballots" : "vote");
     for (std::size_t i = 0; i < zones.voters.size() && zones.received.width > 0; ++i)
         canvas.text(zones.ballotOf(line, i),
                     {serverWord(zones.voters[i], in.cluster.myIds), shortIdWord(zones.voters[i], in.cluster.myIds), {}},
@@ -111,7 +118,12 @@ bool drawElectionOutcomes(Canvas& canvas, const ViewInput& in, const Roster& ros
         const ServerView& server = *row.server;
         const auto box = boxes.find(server.id);
         const bool hasLeader = isRunning(server) && server.state != ServerState::Looking && server.leader;
-        if (box != boxes.end()) {
+        if (box != boxes.end() && !in.shows(Detail::Ballots)) {
+            canvas.begin(keyOf("choice", server.id.value), {}, zones.outcome().of(row.lane));
+            canvas.describe(serverWord(server.id, in.cluster.myIds),
+                            ViewText::tr("vote for %1").arg(serverWord(box->second.choice, in.cluster.myIds)));
+            drawCandidate(canvas, zones.outcome().of(row.lane), box->second.choice, in.cluster.myIds);
+        } else if (box != boxes.end()) {
             for (std::size_t i = 0; i < zones.voters.size() && zones.received.width > 0; ++i)
                 drawBallot(canvas, in, server, box->second, zones.voters[i], zones.ballotOf(row.lane, i),
                            isBallotOfStep(in, server.id, zones.voters[i]));
@@ -177,6 +189,7 @@ void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
                 race.round && in.shows(Detail::Rounds) ? ViewText::tr("round %1").arg(*race.round) : QString(),
                 "election");
     if (in.cluster.isReal()) drawObservedElectionHeading(canvas, in, roster.heading);
+    else if (showsTextbookPhases(in)) drawPhaseStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     else if (in.shows(Detail::Sync)) drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     drawVoteFields(canvas, in, roster, race, zones.fields);
     const bool hasVotes = drawElectionOutcomes(canvas, in, roster, race, zones);

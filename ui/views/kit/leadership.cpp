@@ -122,4 +122,16 @@ QString replacedLeaderWords(const ClusterView& cluster) {
     return words.arg(serverWord(stale->id, cluster.myIds));
 }
 
+bool showsTextbookPhases(const ViewInput& in) { return in.isPlain() && in.shows(Detail::Phases); }
+
+std::optional<Phase> phaseOfEnsemble(const ClusterView& cluster) {
+    std::optional<Phase> furthest;
+    for (const ServerView& server : cluster.servers) {
+        if (server.life != ServerLife::Up) continue;
+        const bool leads = server.state == ServerState::Leading && !server.resigning;
+        furthest = std::max(furthest.value_or(Phase::Election), leads ? server.phase : Phase::Election);
+    }
+    return furthest;
+}
+
 }  // namespace zab

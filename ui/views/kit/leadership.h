@@ -33,4 +33,9 @@ int unknownServers(const ClusterView& cluster);
 bool hasInferredState(const ServerView* server);
 QString markedIfInferred(bool isInferred, const QString& words);
 
+/// Whether a lesson tells of ZAB as textbooks do, in two modes and four phases.
+bool showsTextbookPhases(const ViewInput& in);
+/// Returns the phase of the leader that has come furthest, or nothing if no server is up.
+std::optional<Phase> phaseOfEnsemble(const ClusterView& cluster);
+
 }  // namespace zab

@@ -107,7 +107,10 @@ bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to) {
     std::vector<const PacketView*> messages;
     for (const PacketView& packet : in.cluster.packets) {
-        const bool isHidden = packet.type == MessageType::Notification || !isShownPacket(in, packet);
+        // A lesson that shows the servers' timeouts also shows the heartbeats that reset them.
+        const bool isHeartbeat =
+            packet.type == MessageType::Ping && in.isPlain() && in.shows(Detail::Timeouts) && in.shows(Detail::Packets);
+        const bool isHidden = packet.type == MessageType::Notification || (!isHeartbeat && !isShownPacket(in, packet));
         if (packet.from == from && packet.to == to && !isHidden) messages.push_back(&packet);
     }
     std::ranges::sort(messages, {}, [](const PacketView* p) {

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/lab/view_voting.h"
 #include "ui/views/kit/client_words.h"
+#include "ui/views/kit/leadership.h"
 #include "ui/views/kit/network_sides.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/server_conditions.h"
@@ -102,6 +103,19 @@ void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
                 {TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
 }
 
+void drawZabMode(Canvas& canvas, const ViewInput& in, const QRectF& room) {
+    const std::optional<Phase> phase = phaseOfEnsemble(in.cluster);
+    if (!phase) return;
+    const bool broadcasts = phase == Phase::Broadcast;
+    const QString mode = broadcasts ? ViewText::tr("broadcast") : ViewText::tr("crash recovery");
+    const QString words = ViewText::tr("%1: %2").arg(QStringLiteral("ZAB"), mode);
+    canvas.begin(keyOf("mode"), {}, room);
+    canvas.describe(words);
+    canvas.text(room, {words, mode, broadcasts ? mode : ViewText::tr("recovery"), {}},
+                {canvas.isNarrow() ? TextSize::Small : TextSize::Body, FontRole::Strong, Qt::AlignLeft,
+                 canvas.color(broadcasts ? Ink::LeadingText : Ink::LookingText)});
+}
+
 void drawRosterSummary(Canvas& canvas, const ViewInput& in, const LetteredSides& sides, QRectF room) {
     // A challenge counts each move, so it has no button that makes several.
     if (in.hasButtons() && in.shows(Detail::Power) && !in.options.attempt && !in.cluster.isReal()) {
@@ -111,8 +125,9 @@ void drawRosterSummary(Canvas& canvas, const ViewInput& in, const LetteredSides&
                         isOn ? ViewText::tr("Turn all servers off") : ViewText::tr("Turn all servers on"));
         room.setRight(room.right() - 2 * radius - 0.5);
     }
-    if (sides.empty()) drawUpSummary(canvas, in, room);
-    else drawSidesSummary(canvas, sides, room);
+    if (!sides.empty()) drawSidesSummary(canvas, sides, room);
+    else if (showsTextbookPhases(in)) drawZabMode(canvas, in, room);
+    else drawUpSummary(canvas, in, room);
 }
 
 void drawFoldedCard(Canvas& canvas, const ViewInput& in, const Roster& roster) {
