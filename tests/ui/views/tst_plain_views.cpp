@@ -120,6 +120,16 @@ private slots:
         QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets"))).contains("PING"));
     }
 
+    void aCardStillNamesAZnodeThatWasTruncated() {
+        tests::Moment moment = servingAfter(
+            3,
+            "cut S3\nC1 create /c\nrun 50ms\ncrash S3 drop-queued\nheal all\nrun until leader S2\nstart S3\nrun 1s\n",
+            "zxids");
+        moment.options.paths = {"/c", "/d"};
+        const QString text = textOf(sceneOf(ViewKind::Logs, moment));
+        QVERIFY2(text.count("no /c") == 3 && !text.contains("/d"), qPrintable(text));
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

@@ -34,15 +34,27 @@ std::size_t linesOn(const QRectF& card) {
     return static_cast<std::size_t>((card.height() - headHeightOf(card)) / kCardLine);
 }
 
+/// A write that synchronization has removed is in no log, but its absence is worth showing.
+bool wasRequestedBeforeRemoval(const ViewInput& in, const std::string& path) {
+    bool isBeforeRemoval = false;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        isBeforeRemoval = isBeforeRemoval || e.kind == EventKind::LogTruncated || e.kind == EventKind::SnapshotLoaded;
+        if (isBeforeRemoval && e.kind == EventKind::ClientRequest && in.trace.text(e.text) == path) return true;
+    }
+    return false;
+}
+
 /// What the user follows, or else what the traffic keeps changing.
 std::vector<std::string> followedPathsOf(const ViewInput& in) {
     if (in.options.paths.empty() && in.cluster.traffic.isOn) return {std::string(TrafficJob::kConfig)};
     std::vector<std::string> paths = in.options.paths;
     // A lesson's znode means nothing to a newcomer before somebody has written it.
     const auto isUnwritten = [&in](const std::string& path) {
-        return std::ranges::none_of(in.cluster.servers, [&path](const ServerView& server) {
+        const auto hasIt = [&path](const ServerView& server) {
             return server.tree.find(path) || std::ranges::count(server.log, path, &LogCell::path) > 0;
-        });
+        };
+        return std::ranges::none_of(in.cluster.servers, hasIt) && !wasRequestedBeforeRemoval(in, path);
     };
     if (in.isPlain()) std::erase_if(paths, isUnwritten);
     std::erase_if(paths,
