@@ -75,6 +75,15 @@ ShapeGroup* thingOf(const Evidence::Spot& spot, StageScene& scene) {
     return whole;
 }
 
+/// Several spots can fall back on one card, which is returned only once.
+std::vector<ShapeGroup*> thingsAt(const std::vector<Evidence::Spot>& spots, StageScene& scene) {
+    std::vector<ShapeGroup*> things;
+    for (const Evidence::Spot& spot : spots)
+        if (ShapeGroup* thing = thingOf(spot, scene); thing && std::ranges::count(things, thing) == 0)
+            things.push_back(thing);
+    return things;
+}
+
 bool clientDiffers(const Differences& d, ClientId client) {
     return std::ranges::any_of(d.entries, [client](const auto& entry) {
         const DifferenceKey& key = entry.first;
@@ -205,18 +214,14 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     dimLeftovers(scene, in, theme);
     showFocus(scene, theme, rings);
     if (options.invited) showInvitation(scene, *options.invited, theme);
-    for (const Evidence::Spot& spot : options.evidence) {
-        ShapeGroup* thing = thingOf(spot, scene);
-        if (!thing) continue;
+    for (ShapeGroup* thing : thingsAt(options.evidence, scene)) {
         rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the answer."));
     }
-    for (const Evidence::Spot& spot : options.highlights)
-        if (const ShapeGroup* thing = thingOf(spot, scene))
-            rings.push_back(ringAround(*thing, "highlight ", theme.color(Ink::Text), scene.scale));
-    for (const Evidence::Spot& spot : options.named) {
-        ShapeGroup* thing = thingOf(spot, scene);
-        if (!thing || thing->target == options.selected) continue;
+    for (const ShapeGroup* thing : thingsAt(options.highlights, scene))
+        rings.push_back(ringAround(*thing, "highlight ", theme.color(Ink::Text), scene.scale));
+    for (ShapeGroup* thing : thingsAt(options.named, scene)) {
+        if (thing->target == options.selected) continue;
         rings.push_back(ringAround(*thing, "named ", theme.color(Ink::Accent), scene.scale));
         if (!isBareText(*thing)) rings.back().shapes.front().strokeWidth = 2.5 * scene.scale;
         rings.back().shapes.front().dash = {1, 2};

@@ -62,7 +62,8 @@ void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, E
         return !server.log.empty() && server.log.back().zxid > entry.zxid;
     });
     Tone tone = toneOf(canvas, state, entryInk(in, entry.zxid));
-    if (isNewest) tone.edge = canvas.color(Ink::Text);
+    // What a caption outlines must be the only outline.
+    if (isNewest && in.options.evidence.empty() && in.options.highlights.empty()) tone.edge = canvas.color(Ink::Text);
     canvas.box(cell, tone, Edge::Normal, 0.45);
     const bool isShortLog =
         std::ranges::all_of(in.cluster.servers, [](const auto& one) { return one.log.size() <= 2; });
