@@ -73,9 +73,12 @@ std::vector<LogColumn> logColumnsOf(const ViewInput& in, const std::vector<LogRo
     if (zxids.empty()) return {};
     const auto most = static_cast<std::size_t>(std::max(1.0, (right - left) / leastWidth));
     zxids.resize(std::min(zxids.size(), most));
+    // On a phone, an epoch without writes would push out the entries that a lesson speaks of.
+    constexpr std::size_t kFewColumns = 5;
+    const bool hasEmptyEpoch = in.shows(Detail::Epochs) && (!in.isPlain() || most >= kFewColumns);
     std::vector<LogColumn> columns;
     for (; !zxids.empty(); zxids.pop_back()) {
-        columns = columnsForZxids({zxids.begin(), zxids.end()}, rows, in.shows(Detail::Epochs) ? in.cluster.epoch : 0);
+        columns = columnsForZxids({zxids.begin(), zxids.end()}, rows, hasEmptyEpoch ? in.cluster.epoch : 0);
         if (entryWidthFor(columns, right - left) >= leastWidth) break;
     }
     const double width = std::min(std::max(kWidestLogColumn, leastWidth), entryWidthFor(columns, right - left));
