@@ -231,6 +231,10 @@ void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, boo
     canvas.box(bar, tone, isNew ? Edge::Dashed : Edge::Normal, 0.45);
     const bool hasState = isNew && bar.height() >= 3;
     const QRectF line = lineOf(bar, bar.height() / 2 - (hasState ? 1.4 : 0.75), 1.5, 0.2);
+    if (!in.shows(Detail::Sync)) {
+        canvas.text(line, {ViewText::tr("copied data"), {}}, {TextSize::Body, FontRole::Strong, Qt::AlignHCenter});
+        return;
+    }
     canvas.text(line,
                 {endsEarly ? ViewText::tr("in a snapshot") : ViewText::tr("snapshot up to %1").arg(zxidWord(zxid)),
                  ViewText::tr("snapshot"),
