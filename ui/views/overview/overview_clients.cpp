@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_clients.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/countdown.h"
@@ -110,6 +111,9 @@ QString standingOfClient(const ViewInput& in, const ClientView& client) {
             return ViewText::tr("owns %1").arg(shortPathWord(path));
     }
     if (!client.watches.empty()) return ViewText::tr("watches %1").arg(shortPathWord(client.watches.front().path));
+    // A restarted client no longer has what it got in its old session.
+    const Event* reply = in.trace.newest({{EventKind::ClientReply}, client.id});
+    if (reply && fields::Call{*reply}.session() != client.session) return ViewText::tr("client");
     if (last.hasFailed) return ViewText::tr("refused");
     return last.call.isEmpty() ? ViewText::tr("client") : ViewText::tr("%1: %2").arg(last.call, last.outcome);
 }
