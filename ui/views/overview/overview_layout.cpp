@@ -240,7 +240,9 @@ QRectF placedIn(const QRectF& area, QSizeF size, double x, double y) {
 Floor floorOfFewParts(const ViewInput& in, const ServerIds& servers, const QRectF& whole) {
     constexpr double kHighest = 24;
     const bool isNarrow = whole.width() < 44;
-    const QRectF area = shrunkTo(whole.adjusted(0.3, 0.5, -0.3, -0.3), 64, kHighest);
+    QRectF area = shrunkTo(whole.adjusted(0.3, 0.5, -0.3, -0.3), 64, kHighest);
+    // On a phone, a question's options take their room from below, which would move a centered picture.
+    if (isNarrow) area.moveTop(whole.top() + 0.5);
     const std::size_t rows = in.options.paths.size();
     const QSizeF card(isNarrow ? 10.6 : 12.4, 2.9 + kLargeValuePitch * static_cast<double>(rows));
     const QSizeF client(isNarrow ? 10.6 : 11.4, 4.6);
