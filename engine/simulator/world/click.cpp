@@ -26,6 +26,9 @@ bool needsMoreThanClick(const Command& command) {
 bool isSameClick(const Command& a, const Command& b) {
     const auto endsOf = [](const auto& link) { return std::minmax({link.a, link.b}); };
     if (const auto* start = std::get_if<StartServers>(&a)) return start->servers.size() == 1 && a == b;
+    if (const auto* split = std::get_if<Partition>(&a))
+        return split->sides.size() == 2 && split->clients.empty() && a == b;
+    if (std::holds_alternative<HealAll>(a)) return a == b;
     if (needsMoreThanClick(a) || needsMoreThanClick(b)) return false;
     return haveSameTarget<CrashServer>(a, b, &CrashServer::server) ||
            haveSameTarget<CrashClient>(a, b, &CrashClient::client) || haveSameTarget<CutLink>(a, b, endsOf) ||

@@ -6,7 +6,7 @@ namespace zab {
 
 struct Command;
 
-/// Whether both turn the same server or client off or on, or cut or heal the same link. How much a crash loses does
+/// Whether both turn the same server or client off or on, or cut or heal the same links. How much a crash loses does
 /// not count, because a power button offers no choice.
 bool isSameClick(const Command& a, const Command& b);
 inline bool isClickable(const Command& command) { return isSameClick(command, command); }

@@ -205,7 +205,8 @@ void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center, d
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
                 Command command, bool isMain) {
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    if (!in.hasButtons() || canvas.widthOf(label, type) > rect.width() - 0.2) return;
+    const bool isInvited = in.options.powerButtons && in.options.invited && *in.options.invited == command;
+    if (!(in.hasButtons() || isInvited) || canvas.widthOf(label, type) > rect.width() - 0.2) return;
     canvas.begin(key, {.kind = HitKind::Button, .path = key.toStdString()}, rect);
     canvas.describe(label);
     canvas.onClick(std::move(command));

@@ -89,6 +89,23 @@ private slots:
         QCOMPARE(view().cap.sides.size(), 1U);
     }
 
+    void anInvitedPartitionAndItsHealAreNext() {
+        const char* lesson =
+            "servers 3\neureka\nview cap\nstart all\nrun 1s\nsay \"Cut.\"\ninvite\npartition S1 | S2 S3\n"
+            "say \"Heal.\"\ninvite\nheal all\nsay \"Done.\"\n";
+        m_window->documents().open(std::get<Script>(parseScript(lesson, "invited.lab")));
+        rest();
+        for (const std::size_t sides : {2U, 1U}) {
+            if (!stage().options().invited) m_window->client().nextBeat();
+            rest();
+            QVERIFY(stage().options().invited);
+            clickOn({.kind = HitKind::Button, .path = kCapPartition});
+            rest();
+            QCOMPARE(view().cap.sides.size(), sides);
+            QCOMPARE(progress().branch.id, BranchInfo::kLesson);
+        }
+    }
+
     void theFirstPlayShowsTheTradeIfTheLeaderIsCutOff() {
         shell().bench.client.execute(Partition{{{ServerId{1}, ServerId{2}, ServerId{3}}, {ServerId{4}, ServerId{5}}}});
         rest();
