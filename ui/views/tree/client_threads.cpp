@@ -4,6 +4,7 @@
 #include "engine/simulator/lab/client_handle.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/tree/tree_facts.h"
 #include "ui/views/tree/watches.h"
 #include "ui/words/text/stage_words.h"
@@ -24,23 +25,32 @@ constexpr std::size_t kMostWatchRows = 3;
 struct ThreadCell {
     QString key;
     HitTarget target;
-    QString what, subject, state;
+    QString what;  ///< It replaces `text` in a short queue, unless it is empty.
+    QString text, state;
     Tone tone;
     Edge edge = Edge::Thin;
 };
+
+/// Returns "NodeDataChanged /a", or "/a changed" in everyday words.
+QString notificationWords(const ViewInput& in, std::string_view type, const std::string& path) {
+    const QString event = shownEventWord(in, type), name = shortPathWord(path);
+    return (in.shows(Detail::Calls) ? event + u' ' + name : name + u' ' + event).trimmed();
+}
 
 const ClientStory* storyOfClient(const ViewInput& in, ClientId client) {
     const auto found = in.options.stories.find(client.value);
     return found == in.options.stories.end() ? nullptr : &found->second;
 }
 
+/// A callback about the connection's state counts only where sessions are shown.
 EventId lastCallbackOf(const ViewInput& in, ClientId client) {
-    if (const ClientStory* story = storyOfClient(in, client); story && in.trace.has(story->callback))
-        return story->callback;
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
-        if (const Event& e = in.trace.at(id); e.kind == EventKind::CallbackStarted && e.actor == ActorId(client))
-            return id;
-    return kNoEvent;
+    const ClientStory* story = storyOfClient(in, client);
+    const Event* call =
+        story && in.trace.has(story->callback)
+            ? &in.trace.at(story->callback)
+            : in.trace.newest({{EventKind::CallbackStarted}, client, in.trace.size(), in.oldestEvent()});
+    if (!call) return kNoEvent;
+    return fields::Watch{*call}.type() != WatchEventType::None || in.shows(Detail::Sessions) ? call->id : kNoEvent;
 }
 
 /// The text of a CallbackStarted event: the path or the state, and the watcher's name in quotes unless it is the
@@ -90,7 +100,7 @@ void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<Thre
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF room = queue;
     for (const ThreadCell& cell : cells) {
-        const QString text = (cell.what + QLatin1Char(' ') + cell.subject).trimmed();
+        const QString& text = cell.text;
         const double most = room.width() - (count > 1 ? kRestWidth : 0), wanted = canvas.widthOf(text, type) + 1.2;
         if (wanted > most && room != queue) break;
         const QRectF pill(room.topLeft(), QSizeF(std::min(wanted, most), room.height()));
@@ -113,16 +123,17 @@ void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<Thre
                    Edge::Thin, queue.height() / 2);
 }
 
-void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box) {
-    const auto [call, result] = lastReplyWords(client);
+void drawMainThread(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& box) {
+    const auto [call, result] = lastReplyWords(in, client);
     const QString reply = call.isEmpty() ? ViewText::tr("no reply yet") : call + QStringLiteral(" → ") + result;
     canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, box);
     canvas.describe(ViewText::tr("Last reply to %1").arg(clientWord(client.id)), reply);
     canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
     QRectF line = box.adjusted(0.6, 0, -0.6, 0);
     const Type strong{TextSize::Body, FontRole::Strong};
-    if (box.width() >= 26) line.setLeft(line.left() + 0.6 + canvas.text(line, {ViewText::tr("Application")}, strong));
-    if (!call.isEmpty())
+    if (box.width() >= 26 || in.isPlain())
+        line.setLeft(line.left() + 0.6 + canvas.text(line, {ViewText::tr("Main thread")}, strong));
+    if (!call.isEmpty() && !in.isPlain())
         line.setLeft(line.left() + 0.4 +
                      canvas.text(line.adjusted(0, 0.1, -canvas.widthOf(reply) - 0.4, 0),
                                  {ViewText::tr("last reply:"), {}}, softType(canvas)));
@@ -144,15 +155,14 @@ std::optional<ThreadCell> lastReceivedBy(const Canvas& canvas, const ViewInput& 
     const Event* e = in.trace.newest(
         {{EventKind::ClientReply, EventKind::ClientWatchEvent}, client.id, in.trace.size(), in.oldestEvent()});
     if (!e || !client.connected || client.frozen || e->peer == ActorId()) return std::nullopt;
-    const QString what =
-        e->kind == EventKind::ClientReply
-            ? ViewText::tr("reply to %1").arg(QString::fromStdString(std::string(opName(fields::Call{*e}.op()))))
-            : QString::fromStdString(std::string(watchEventName(fields::Watch{{*e}}.type())));
-    const bool namesPath = e->kind == EventKind::ClientWatchEvent;
+    const bool isReply = e->kind == EventKind::ClientReply;
+    if (isReply && !in.shows(Detail::Calls)) return std::nullopt;
+    const std::string_view name = isReply ? opName(fields::Call{*e}.op()) : watchEventName(fields::Watch{{*e}}.type());
+    const QString what = isReply ? ViewText::tr("reply to %1").arg(QString::fromUtf8(name)) : shownEventWord(in, name);
     return ThreadCell{keyOf("received", client.id.value),
                       {.kind = HitKind::ClientThread, .sequence = 1, .client = client.id},
                       what,
-                      namesPath ? shortPathWord(std::string(in.trace.text(e->text))) : QString(),
+                      isReply ? what : notificationWords(in, name, std::string(in.trace.text(e->text))),
                       ViewText::tr("the last packet that SendThread received"),
                       canvas.plain()};
 }
@@ -165,8 +175,9 @@ void drawSendThread(Canvas& canvas, const ViewInput& in, const ClientView& clien
                               : QString();
     const bool isIdle = client.pendingSize + client.outgoingSize == 0;
     const std::optional<ThreadCell> last = isIdle ? lastReceivedBy(canvas, in, client) : std::nullopt;
-    const QString state = last ? ViewText::tr("talking to %1; last received:").arg(serverWord(client.server, ids))
-                               : sendThreadState(client, ids);
+    QString state = last ? ViewText::tr("talking to %1; last received:").arg(serverWord(client.server, ids))
+                         : sendThreadState(client, ids);
+    if (in.isPlain() && !brief.isEmpty()) state = last ? ViewText::tr("last received:") : brief;
     const QRectF queue = drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), state, brief);
     if (last) return drawThreadQueue(canvas, queue, {*last}, 1);
     std::vector<ThreadCell> cells;
@@ -176,7 +187,7 @@ void drawSendThread(Canvas& canvas, const ViewInput& in, const ClientView& clien
                 {keyOf("call", client.id.value, call.xid > 0 ? call.xid : -std::ssize(cells)),
                  {.kind = HitKind::ClientCall, .sequence = static_cast<std::uint32_t>(call.xid), .client = client.id},
                  QString::fromStdString(call.op),
-                 shortPathWord(call.path) + (call.watch ? QStringLiteral(" watch=true") : QString()),
+                 shownCallWords(in, call.op, call.path) + (call.watch ? QStringLiteral(" watch=true") : QString()),
                  isSent ? ViewText::tr("sent, waiting for a reply") : ViewText::tr("not sent yet"),
                  toneOf(canvas, MessageType::ClientRequest),
                  isSent ? Edge::Thin : Edge::Dashed});
@@ -196,6 +207,7 @@ QString briefEventThreadState(const ClientView& client) {
 QString eventThreadState(const ViewInput& in, const ClientView& client, bool hasCalled) {
     if (hasEventThreadExited(client)) return briefEventThreadState(client);
     if (!client.calling) return hasCalled ? ViewText::tr("idle; last callback:") : ViewText::tr("idle");
+    if (!in.shows(Detail::Timeouts)) return briefEventThreadState(client);
     const auto watcher = static_cast<std::size_t>(client.callbackWatcher);
     const std::vector<std::string>& watchers = client.callback.watchers;
     QString state = watcher < watchers.size() && !watchers[watcher].empty()
@@ -223,6 +235,12 @@ void drawEventThread(Canvas& canvas, const ViewInput& in, const ClientView& clie
                         ViewText::tr("waiting for EventThread"),
                         canvas.tinted(Ink::Looking),
                         Edge::Dashed};
+        if (event.xid != 0) {
+            cell.text = shownCallWords(in, event.type, event.subject);
+        } else if (!cell.what.isEmpty()) {
+            cell.what = shownEventWord(in, event.type);
+            cell.text = notificationWords(in, event.type, event.subject);
+        }
         if (i < called) {
             cell.target.kind = HitKind::ClientCallback;
             if (event.xid == 0) cell.target.event = lastCallbackOf(in, client.id);
@@ -238,9 +256,10 @@ void drawEventThread(Canvas& canvas, const ViewInput& in, const ClientView& clie
 
 // --- The watcher -----------------------------------------------------------------------------------------------------
 
-/// Only a client that the file or the user has opened shows its watcher.
+/// Only a client that the file or the user has opened shows its watcher's last event, and never on a path.
 EventId watcherCallOf(const ViewInput& in, const ClientView& client) {
-    return std::ranges::count(in.options.opened, client.id) > 0 ? lastCallbackOf(in, client.id) : kNoEvent;
+    const bool isShown = std::ranges::count(in.options.opened, client.id) > 0 && !in.options.isQuiet;
+    return isShown ? lastCallbackOf(in, client.id) : kNoEvent;
 }
 
 /// "set on /a, /b": the watches that will call this watcher.
@@ -274,7 +293,8 @@ void drawWatcher(Canvas& canvas, const ViewInput& in, const ClientView& client, 
     const QRectF line = lineOf(box, 0.2, 1.35, 0.6);
     const double used = canvas.text(line, {name}, strong);
     const QString paths = pathsOfWatcher(client, watcher);
-    const QString kept = paths.isEmpty() && watcher.empty() ? ViewText::tr("in ZKWatchManager") : paths;
+    const QString kept =
+        paths.isEmpty() && watcher.empty() && !in.isPlain() ? ViewText::tr("in ZKWatchManager") : paths;
     canvas.text(line.adjusted(used + 0.6, 0.1, 0, 0), {joinedByDot(kept, got), got, {}}, softType(canvas));
     QRectF room = lineOf(box, 1.65, box.height() - 1.95, 0.6);
     const Type large{TextSize::Large, FontRole::Strong};
@@ -334,8 +354,21 @@ std::pair<std::string, WatchBand> nameAndBandOf(WatchRegistration::Kind kind) {
     return {"data", WatchBand::Data};
 }
 
-void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watch, bool hasSteps, const QRectF& line) {
-    const std::array steps{ViewText::tr("1. registered"), ViewText::tr("2. triggered"), ViewText::tr("3. called")};
+/// A plain picture without a box for the watcher names it above its watches, unless the client has several watchers.
+bool hasWatcherHeading(const ViewInput& in, const ClientView& client) {
+    if (!in.isPlain() || watcherCallOf(in, client) != kNoEvent || watchRowsOf(in, client).empty()) return false;
+    const Event* call = in.trace.find(lastCallbackOf(in, client.id));
+    if (call && !subjectAndWatcherOf(std::string(in.trace.text(call->text))).second.empty()) return false;
+    return std::ranges::all_of(client.watches, [](const ClientWatchView& watch) {
+        return std::ranges::all_of(watch.watchers, [](const std::string& name) { return name.empty(); });
+    });
+}
+
+void drawWatchRow(Canvas& canvas, const ViewInput& in, ClientId client, const WatchRegistration& watch,
+                  const QRectF& line) {
+    const bool hasSteps = watch.registered != kNoEvent && line.width() >= 24;
+    std::array steps{ViewText::tr("1. registered"), ViewText::tr("2. triggered"), ViewText::tr("3. called")};
+    if (in.isPlain()) steps = {ViewText::tr("registered"), ViewText::tr("triggered"), ViewText::tr("called")};
     const auto [kind, band] = nameAndBandOf(watch.kind);
     const std::string name = kind + ' ' + watch.path;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
@@ -367,18 +400,23 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
         canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, watchBandIcon(band), canvas.color(Ink::OnClient));
     rest.setLeft(rest.left() + 1.6);
     const double used = canvas.userText(rest, shortPathWord(watch.path), {TextSize::Small, FontRole::MonoStrong});
-    const QString state = watchBandName(isUsedUp ? WatchBand::Spent : band);
+    QString state = watchBandName(isUsedUp ? WatchBand::Spent : band);
+    if (in.isPlain() && band == WatchBand::Data) {
+        // Without room for all steps, a plain picture names the last one that is done.
+        state.clear();
+        for (int step = 1; step <= WatchRegistration::kSteps && !hasSteps; ++step)
+            if (watch.step(step) != kNoEvent) state = steps.at(static_cast<std::size_t>(step - 1));
+    }
     canvas.text(rest.adjusted(used + 0.5, 0, 0, 0), {state, {}}, {TextSize::Small});
 }
 
 }  // namespace
 
-std::pair<QString, QString> lastReplyWords(const ClientView& client) {
+std::pair<QString, QString> lastReplyWords(const ViewInput& in, const ClientView& client) {
     const AnswerView& answer = client.answer.op == OpCode::None ? client.newest : client.answer;
     if (answer.op == OpCode::None) return {};
-    const QString call =
-        (QString::fromStdString(std::string(opName(answer.op))) + ' ' + shortPathWord(answer.path)).trimmed();
-    QString result = QString::fromStdString(std::string(errorName(answer.error)));
+    const QString call = shownCallWords(in, opName(answer.op), answer.path);
+    QString result = shownErrorWord(in, answer.error);
     // The beginning of a long name, such as a lock's random id, says nothing.
     const bool hasLongName = isGetChildren(answer.op) && std::min(answer.value.find(','), answer.value.size()) > 16;
     if (answer.error == ErrorCode::Ok && !answer.value.empty() && !hasLongName) result = quotedData(answer.value, 16);
@@ -387,6 +425,7 @@ std::pair<QString, QString> lastReplyWords(const ClientView& client) {
 
 double threadsHeightOf(const ViewInput& in, const ClientView& client) {
     return kMainThreadHeight + 2 * (kThreadGap + kThreadHeight) + 0.1 +
+           (hasWatcherHeading(in, client) ? kWatchRowHeight : 0) +
            (watcherCallOf(in, client) == kNoEvent ? 0 : kWatcherHeight + kThreadGap) +
            static_cast<double>(watchRowsOf(in, client).size()) * kWatchRowHeight;
 }
@@ -395,7 +434,7 @@ void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& cl
     const bool hasMain = room.height() >= kLeastThreadsHeight + kMainThreadHeight + kThreadGap;
     double top = hasMain ? kMainThreadHeight + kThreadGap : 0;
     const double height = std::min(kThreadHeight, (room.height() - top - kThreadGap) / 2);
-    if (hasMain) drawMainThread(canvas, client, lineOf(room, 0, kMainThreadHeight));
+    if (hasMain) drawMainThread(canvas, in, client, lineOf(room, 0, kMainThreadHeight));
     drawSendThread(canvas, in, client, lineOf(room, top, height));
     drawEventThread(canvas, in, client, lineOf(room, top + height + kThreadGap, height));
     top += 2 * height + kThreadGap;
@@ -407,10 +446,16 @@ void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& cl
         drawWatcher(canvas, in, client, in.trace.at(call), lineOf(room, top + kThreadGap, kWatcherHeight));
         top = withWatcher;
     }
+    if (hasWatcherHeading(in, client) && top + 2 * kWatchRowHeight <= room.height()) {
+        canvas.begin(keyOf("watcher", client.id.value));
+        canvas.text(lineOf(room, top + 0.4, kWatchRowHeight - 0.4, 0.6), {ViewText::tr("Default watcher")},
+                    {TextSize::Body, FontRole::Strong});
+        canvas.explainAs("defaultwatcher");
+        top += kWatchRowHeight;
+    }
     for (const WatchRegistration& watch : rows) {
         if (top + kWatchRowHeight > room.height() + 0.01) break;
-        drawWatchRow(canvas, client.id, watch, watch.registered != kNoEvent && room.width() >= 24,
-                     lineOf(room, top + 0.3, kWatchRowHeight - 0.3));
+        drawWatchRow(canvas, in, client.id, watch, lineOf(room, top + 0.3, kWatchRowHeight - 0.3));
         top += kWatchRowHeight;
     }
 }

@@ -11,7 +11,7 @@ inline constexpr double kLeastThreadsHeight = 7, kLeastThreadsWidth = 17;
 
 /// Returns the client's last answered call and its result, such as "getData /a" and "OK". Both are empty if there is
 /// none.
-std::pair<QString, QString> lastReplyWords(const ClientView& client);
+std::pair<QString, QString> lastReplyWords(const ViewInput& in, const ClientView& client);
 
 /// Returns the height that drawClientThreads() needs to show everything.
 double threadsHeightOf(const ViewInput& in, const ClientView& client);

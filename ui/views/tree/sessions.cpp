@@ -20,6 +20,11 @@ constexpr double kSessionGap = 0.5, kMoreClientsHeight = 1.2;
 /// Of an open card, above and below its threads.
 constexpr double kAboveThreads = 4.1, kBelowThreads = 0.5;
 
+/// An open card needs no line for its session if the lesson shows neither sessions nor countdowns.
+double heightAboveThreads(const ViewInput& in) {
+    return in.shows(Detail::Sessions) || in.shows(Detail::Timeouts) ? kAboveThreads : kAboveThreads - 1.5;
+}
+
 struct SessionWords {
     QString full, medium, brief;
     bool isRoutine = false;
@@ -34,7 +39,9 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
     if (timeout && timeLeftOf(in, client.lastSession)) {
         const QString limit =
             isQuestionOpen(in) ? open : ViewText::tr("session timeout: %1").arg(countdownWord(msec(*timeout)));
-        return {limit, open, open, true};
+        const bool sendsPings = client.alive && client.connected && !client.frozen && !client.cut;
+        if (!in.isPlain() || !sendsPings || isQuestionOpen(in)) return {limit, open, open, true};
+        return {ViewText::tr("sends heartbeats · timeout: %1").arg(countdownWord(msec(*timeout))), limit, open, true};
     }
     if (client.state == ClientState::ReadOnly) return only(ViewText::tr("read-only session"));
     const bool isKnown = shown && shown->tree.sessionTimeout(client.lastSession);
@@ -45,7 +52,10 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
     return only(leader ? ended : ViewText::tr("session unknown on %1").arg(serverWord(shown->id, in.cluster.myIds)));
 }
 
-QString connectionWord(const ClientView& client, const MyIds& ids, bool isBrief) {
+QString connectionWord(const ViewInput& in, const ClientView& client, bool isBrief) {
+    const MyIds& ids = in.cluster.myIds;
+    if (!in.shows(Detail::States))
+        if (QString trouble = troubleOf(in, client); !trouble.isEmpty()) return trouble;
     const QString state = QString::fromLatin1(clientStateName(client.state));
     if (client.state == ClientState::Dead) return ViewText::tr("CRASHED");
     if (client.frozen) return ViewText::tr("FROZEN");
@@ -81,21 +91,22 @@ QString newestNotificationOf(const ViewInput& in, const ClientView& client) {
     return type == WatchEventType::None ? QString() : QString::fromUtf8(watchEventName(type));
 }
 
+/// Returns the words for a call without its path.
+QString verbOfCall(const QString& call) { return call.section(u' ', 0, 0).section(u'(', 0, 0); }
+
 /// Its oldest call without a reply, which is the change that the tree is about to show, or else what it last got.
 void drawSessionCall(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
     if (!client.pending.empty()) {
-        const QString op = QString::fromStdString(client.pending.front().op), sent = ViewText::tr("sent: %1");
-        canvas.text(line,
-                    {sent.arg(op + QLatin1Char(' ') + shortPathWord(client.pending.front().path)), sent.arg(op), {}},
-                    {TextSize::Body, FontRole::Strong});
+        const QString call = shownCallWords(in, client.pending.front().op, client.pending.front().path);
+        const QString sent = ViewText::tr("sent: %1");
+        canvas.text(line, {sent.arg(call), sent.arg(verbOfCall(call)), {}}, {TextSize::Body, FontRole::Strong});
         return;
     }
     if (const QString type = newestNotificationOf(in, client); !type.isEmpty())
         if (canvas.text(line, {ViewText::tr("notified: %1").arg(type), type, {}}) > 0) return;
-    const auto [call, result] = lastReplyWords(client);
+    const auto [call, result] = lastReplyWords(in, client);
     const QString end = QStringLiteral(" → ") + result;
-    if (canvas.text(line, {call + end, call.section(QLatin1Char(' '), 0, 0) + end, {}}) == 0)
-        canvas.userText(line, result);
+    if (canvas.text(line, {call + end, verbOfCall(call) + end, {}}) == 0) canvas.userText(line, result);
 }
 
 /// A healthy session is worth a line only while it keeps a znode alive.
@@ -126,8 +137,8 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
     const auto fits = [&](const QString& text) {
         return canvas.widthOf(text, {TextSize::Small, FontRole::Strong}) <= forState;
     };
-    const bool isBrief = !in.shows(Detail::States) || !fits(connectionWord(client, in.cluster.myIds, false));
-    const QString state = connectionWord(client, in.cluster.myIds, isBrief);
+    const bool isBrief = !in.shows(Detail::States) || !fits(connectionWord(in, client, false));
+    const QString state = connectionWord(in, client, isBrief);
     const bool countsDown = shownCountdown(in, client.id) != nullptr;
     QRectF forSession;
     drawClientCard(canvas, in, client, card.rect, state, [&](const QRectF& room) {
@@ -139,19 +150,22 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
         if (!in.shows(Detail::Calls) && !in.shows(Detail::Sessions) && !card.isOpen && !countsDown)
             return drawPlainSessionLines(canvas, in, client, room);
         const bool hasTwoLines = room.height() >= 3;
-        if (!card.isOpen && hasCallToShow(client) && (hasTwoLines || (words.isRoutine && !countsDown))) {
+        const bool isSessionFirst = !words.isRoutine || countsDown || (in.isPlain() && in.shows(Detail::Sessions));
+        if (!card.isOpen && hasCallToShow(client) && (hasTwoLines || !isSessionFirst)) {
             drawSessionCall(canvas, in, client, forSession);
             if (!hasTwoLines) return;
             forSession = room.adjusted(0, 1.25, 0, 0);
         }
-        if (!countsDown) canvas.text(forSession, {words.full, words.medium, words.brief, {}}, {TextSize::Small});
+        const bool isWanted = in.shows(Detail::Sessions) || (!words.isRoutine && !card.isOpen);
+        if (isWanted && !countsDown)
+            canvas.text(forSession, {words.full, words.medium, words.brief, {}}, {TextSize::Small});
     });
     drawCountdownOn(canvas, in, client.id, card.rect, forSession);
     if (fits(state))
         drawThreadsButton(canvas, in, client,
                           card.rect.topRight() + QPointF(-3.15, card.rect.height() < 4.4 ? 1.13 : 1.35));
     if (card.isOpen)
-        drawClientThreads(canvas, in, client, card.rect.adjusted(0.6, kAboveThreads, -0.6, -kBelowThreads));
+        drawClientThreads(canvas, in, client, card.rect.adjusted(0.6, heightAboveThreads(in), -0.6, -kBelowThreads));
 }
 
 /// The most important first.
@@ -219,7 +233,7 @@ std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerVi
 }
 
 double sessionsHeightOf(const ViewInput& in, std::size_t count, const ClientView* opened) {
-    const double open = opened ? kAboveThreads + kBelowThreads + threadsHeightOf(in, *opened) : 0;
+    const double open = opened ? heightAboveThreads(in) + kBelowThreads + threadsHeightOf(in, *opened) : 0;
     return open + (static_cast<double>(count) - (opened ? 1 : 0)) * (kSessionCardHeights[1] + kSessionGap);
 }
 
@@ -228,7 +242,7 @@ SessionColumn layOutSessions(const ViewInput& in, const ServerView* shown, const
                              double openWidth) {
     sortByRelevance(clients, in, tree, opened);
     const auto count = static_cast<double>(clients.size());
-    const double line = kSessionCardHeights[0] + kSessionGap, frame = kAboveThreads + kBelowThreads;
+    const double line = kSessionCardHeights[0] + kSessionGap, frame = heightAboveThreads(in) + kBelowThreads;
     // The open card leaves room for three other clients if it can, and always for the line that counts them.
     const double reserved = std::min(count - 1, 3.0) * line + (count > 4 ? kMoreClientsHeight + kSessionGap : 0);
     const double least = frame + kLeastThreadsHeight;

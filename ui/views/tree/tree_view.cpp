@@ -260,7 +260,9 @@ Roster withStayingClients(const ViewInput& in, Roster roster, const ServerView* 
 void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const ServerView* shown = treeServerOf(in);
     drawTreeHeading(canvas, in, shown, roster);
-    const QRectF body = roster.body().adjusted(0, 0.3, 0, in.options.badge.hasRow ? 0 : kBadgeLineHeight - 0.3);
+    // The body of a plain picture already includes the footer.
+    const bool takesFooter = !in.options.badge.hasRow && !in.isPlain();
+    const QRectF body = roster.body().adjusted(0, 0.3, 0, takesFooter ? kBadgeLineHeight - 0.3 : 0);
     const SpentWatches spent = spentWatchesOf(in);
     std::vector<const ClientView*> clients = clientsAtTree(in, shown, spent);
     const Roster staying = withStayingClients(in, roster, shown, clients);

@@ -47,7 +47,9 @@ QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     if (QString unread = unreadZnodeWord(in, item.path); !unread.isEmpty()) return unread;
     const Znode& znode = *item.znode;
     if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
-    if (znode.numChildren > 0) return ViewText::tr("%n children", nullptr, znode.numChildren);
+    // A plain picture does not count children that it draws.
+    if (znode.numChildren > 0 && (!in.isPlain() || item.children.empty()))
+        return ViewText::tr("%n children", nullptr, znode.numChildren);
     return in.shows(Detail::Versions) ? ViewText::tr("version %1").arg(znode.version) : QString();
 }
 
@@ -62,10 +64,11 @@ QStringList pendingWriteWordings(const ZnodeFacts& facts) {
 
 Tone pendingWriteTone(const Canvas& canvas) { return canvas.solid(Ink::Proposal, Ink::OnProposal); }
 
-QString dissentWord(const ServerView& server, const std::string& path) {
+QString dissentWord(const ViewInput& in, const ServerView& server, const std::string& path) {
     const Znode* znode = server.tree.find(path);
     if (!znode) return ViewText::tr("missing");
-    return znode->data.empty() ? ViewText::tr("version %1").arg(znode->version) : quotedData(znode->data, 10);
+    return znode->data.empty() && in.shows(Detail::Versions) ? ViewText::tr("version %1").arg(znode->version)
+                                                             : quotedData(znode->data, 10);
 }
 
 QString dissenterNames(const ZnodeFacts& facts, const MyIds& ids) {
@@ -81,7 +84,7 @@ void describeZnode(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts)
     if (facts.write) lines << pendingWriteWordings(facts).front();
     lines << watchLines(facts.watches, in.cluster.myIds);
     for (const ServerView* server : facts.dissenters)
-        lines << serverWord(server->id, in.cluster.myIds) + QStringLiteral(": ") + dissentWord(*server, item.path);
+        lines << serverWord(server->id, in.cluster.myIds) + QStringLiteral(": ") + dissentWord(in, *server, item.path);
     if (item.znode && in.options.powerButtons) lines << ViewText::tr("Double-click to write a new value.");
     canvas.describe(ViewText::tr("Znode %1").arg(shortPathWord(item.path)), lines.join(QLatin1Char('\n')));
 }
@@ -166,7 +169,7 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
     else if (line.width() >= 2) canvas.userText(line, znodeValueWord(*item.znode, 24), type);
 }
 
-void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box, const MyIds& ids) {
+void drawZnodeTags(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts, const QRectF& box) {
     const std::string& path = facts.item.path;
     if (!facts.warning.isEmpty()) {
         canvas.begin(keyOf("uncommitted", path));
@@ -178,9 +181,10 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box, c
                      pendingWriteTone(canvas), pendingWriteWordings(facts));
     }
     if (facts.dissenters.empty()) return;
-    const QString names = dissenterNames(facts, ids), theirs = dissentWord(*facts.dissenters.front(), path);
+    const QString names = dissenterNames(facts, in.cluster.myIds),
+                  theirs = dissentWord(in, *facts.dissenters.front(), path);
     QStringList wordings;
-    if (std::ranges::all_of(facts.dissenters, [&](const ServerView* s) { return dissentWord(*s, path) == theirs; }))
+    if (std::ranges::all_of(facts.dissenters, [&](const ServerView* s) { return dissentWord(in, *s, path) == theirs; }))
         wordings << names + QStringLiteral(": ") + theirs;
     wordings << ViewText::tr("differs on %1").arg(names) << QStringLiteral("≠ ") + names
              << ViewText::tr("%n servers differ", nullptr, static_cast<int>(facts.dissenters.size()));
@@ -241,7 +245,7 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
     }
     if (hasBands) drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in);
     if (index == 0) return;
-    if (isCard) drawZnodeTags(canvas, facts, box, in.cluster.myIds);
+    if (isCard) drawZnodeTags(canvas, in, facts, box);
     drawZnodeFold(canvas, in, item, head);
 }
 
