@@ -52,8 +52,7 @@ void beginLockLink(Canvas& canvas, const LockPicture& picture, const LockLink& l
                                                                         .path = picture.recipe.path});
     canvas.follows(way);
     if (!canvas.hasWords()) return;
-    const QString znode =
-        to.path.empty() ? ViewText::tr("a znode that is not shown") : lockZnodeName(picture.recipe, to);
+    const QString znode = to.path.empty() ? ViewText::tr("a znode that is not shown") : lockZnodeName(picture, to);
     const QString words = isWatch           ? ViewText::tr("%1 watches %2")
                           : link.isInFlight ? ViewText::tr("A notification about %2 is in flight to %1")
                                             : ViewText::tr("%1 was notified about %2");

@@ -20,14 +20,14 @@ LockStatus statusOfHolder(const Canvas& canvas, const RecipeView& recipe, const 
                                                     : ViewText::tr("thinks it's the holder"),
                 ViewText::tr("stale"), canvas.tinted(Ink::Looking), canvas.solid(Ink::Looking, Ink::OnLooking),
                 "warning"};
-    if (recipe.kind == RecipeKind::Election) return {ViewText::tr("LEADS"), {}, card, plate, "crown"};
+    if (recipe.kind == RecipeKind::Election) return {ViewText::tr("LEADS"), {}, card, plate, "key"};
     if (column.part->role == "read") return {ViewText::tr("READS"), {}, card, plate, "key"};
     if (column.part->role == "write") return {ViewText::tr("WRITES"), {}, card, plate, "key"};
     return {ViewText::tr("HOLDS IT"), ViewText::tr("HOLDS"), card, plate, "key"};
 }
 
 /// What the client knows besides its state. A token matters only once somebody has used the resource.
-QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
+QString noteOfLockPart(const ViewInput& in, const RecipeView& recipe, const RecipePartView& part) {
     if (isRealClient(part.client) && isOutdated(recipe, part))
         return !part.session           ? ViewText::tr("session ended")
                : part.token.value == 0 ? ViewText::tr("has no znode")
@@ -35,7 +35,8 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     if (isRealClient(part.client) && part.number >= 0 && part.watches == recipe.path)
         return ViewText::tr("watches all znodes");
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
-    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
+    if (hasToken && recipe.lastUse.client && in.shows(Detail::Tokens))
+        return ViewText::tr("token %1").arg(zxidWord(part.token));
     if (part.role.empty() && part.state == RecipeState::Done) return {};
     if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
     if (recipe.kind == RecipeKind::DoubleBarrier)
@@ -146,7 +147,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     if (canvas.hasWords() && column.part)
         canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, *column.part));
-    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(recipe, *column.part) : QString());
+    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(in, recipe, *column.part) : QString());
     if (!obeys) return;
     drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
     if (column.part) drawLockButton(canvas, picture, *column.part, client, button);

@@ -25,11 +25,12 @@ void drawResourceUse(Canvas& canvas, const LockPicture& picture, const QRectF& r
     const QString words = !use.isFenced    ? ViewText::tr("write accepted, token not checked")
                           : use.isAccepted ? ViewText::tr("write (token %1) accepted").arg(token)
                                            : ViewText::tr("write (token %1) rejected").arg(token);
+    const QString brief = use.isAccepted ? ViewText::tr("accepted") : ViewText::tr("refused");
     canvas.begin(keyOf("resource use", use.client.value), {}, way);
     canvas.arrow(way.topLeft(), way.bottomLeft(), color);
     canvas.icon({way.left() + 1.3, way.center().y()}, 1.2, use.isAccepted ? "check" : "close", color);
     canvas.text({way.left() + 2.2, way.top(), resource.right() - way.left() - 2.2, way.height()},
-                {words, use.isAccepted ? ViewText::tr("accepted") : ViewText::tr("refused"), {}},
+                {picture.in.shows(Detail::Tokens) ? words : ViewText::tr("last write: %1").arg(brief), brief, {}},
                 {TextSize::Body, FontRole::Strong, Qt::AlignLeft, color});
 }
 
@@ -39,20 +40,21 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
     const QRectF box =
         isFull ? lineOf(area, 2, std::min(3.2, area.height() - 2)) : lineOf(area, 0, std::min(2.4, area.height()));
     if (isFull) drawResourceUse(canvas, picture, box);
+    const bool hasToken = picture.in.shows(Detail::Tokens);
     const QString token = ViewText::tr("highest token seen: %1").arg(zxidWord(recipe.highestToken));
     const QString counts = ViewText::tr("writes: %1 OK, %2 rejected").arg(recipe.accepted).arg(recipe.rejected);
     canvas.begin(keyOf("resource"), {.kind = HitKind::RecipeResource, .path = recipe.path}, box);
-    canvas.describe(ViewText::tr("Protected resource"), token + QLatin1Char('\n') + counts);
+    canvas.describe(ViewText::tr("Protected resource"), hasToken ? token + QLatin1Char('\n') + counts : counts);
     canvas.box(box, recipe.lastUse.isAccepted ? canvas.plain() : canvas.tinted(Ink::Down),
                picture.isFocusOnResource() ? Edge::Bold : Edge::Normal);
-    const bool isWide = box.width() > 60 && isFull;
+    const bool isWide = box.width() > (picture.in.isPlain() ? 48 : 60) && isFull;
     const TextSize size = isWide ? TextSize::Large : TextSize::Small;
     QRectF rest = box.adjusted(0.8, 0, -0.8, 0);
     const auto write = [&](const QString& words, const Type& type) {
         rest.setLeft(rest.left() + canvas.text(rest, {words, {}}, type) + (isWide ? 3 : 1));
     };
     write(isWide ? ViewText::tr("Protected resource") : ViewText::tr("Resource"), {size, FontRole::Strong});
-    write(token, {size});
+    if (hasToken) write(token, {size});
     write(counts, {isWide ? TextSize::Body : size, FontRole::Body, Qt::AlignRight});
 }
 

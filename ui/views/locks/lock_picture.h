@@ -45,6 +45,6 @@ bool hasLockFooter(const LockPicture& picture);
 void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area);
 
 /// "lock-…0002" for "/a/_c_UUID-lock-0000000002".
-QString lockZnodeName(const RecipeView& recipe, const LockColumn& column);
+QString lockZnodeName(const LockPicture& picture, const LockColumn& column);
 
 }  // namespace zab

@@ -71,7 +71,7 @@ void drawLockZnode(Canvas& canvas, const LockPicture& picture, const LockColumn&
     canvas.box(box, toneOfLockZnode(canvas, recipe, column), column.exists() ? Edge::Normal : Edge::Dashed);
     const QRectF room = box.adjusted(0.3, box.height() * 0.07, -0.3, -box.height() * 0.07);
     const double split = room.height() * 0.56;
-    drawLockZnodeName(canvas, lineOf(room, 0, split), lockZnodeName(recipe, column), column.number);
+    drawLockZnodeName(canvas, lineOf(room, 0, split), lockZnodeName(picture, column), column.number);
     const QRectF below = lineOf(room, split, room.height() - split);
     const Type type{box.height() < 4 ? TextSize::Small : TextSize::Body, FontRole::Body, Qt::AlignHCenter};
     if (note.isData) canvas.userText(below, note.full, type);
@@ -80,10 +80,13 @@ void drawLockZnode(Canvas& canvas, const LockPicture& picture, const LockColumn&
 
 }  // namespace
 
-QString lockZnodeName(const RecipeView& recipe, const LockColumn& column) {
+QString lockZnodeName(const LockPicture& picture, const LockColumn& column) {
+    const RecipeView& recipe = picture.recipe;
     constexpr std::size_t kDigits = 10, kUuid = 32, kCuratorPrefix = 40;  // "_c_", a UUID with hyphens, "-"
     std::string_view name = column.path == recipe.path ? column.path : nameIn(column.path);
     if (column.number < 0 || column.path == recipe.path) return QString::fromUtf8(name.data(), std::ssize(name));
+    // The prefix "latch-" is a name from the client library.
+    if (recipe.kind == RecipeKind::Election && !picture.in.shows(Detail::Calls)) return lockNumberWord(column.number);
     name.remove_suffix(kDigits);
     if (name.size() > kUuid)
         name.remove_prefix(name.starts_with("_c_") ? std::min(name.size(), kCuratorPrefix) : kUuid);

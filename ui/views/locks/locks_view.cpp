@@ -79,6 +79,9 @@ void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* rec
     else if (recipe && !in.isPlain())
         canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ruleOfRecipe(*recipe), recipeKindWord(*recipe), {}},
                     softType(canvas, TextSize::Body));
+    else if (recipe && recipe->lastUse.client && in.shows(Detail::Tokens))
+        canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ViewText::tr("a token is its znode's zxid"), {}},
+                    softType(canvas, TextSize::Body));
 }
 
 /// Names the upper row, and what has no label of its own.
@@ -92,9 +95,8 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
     canvas.begin({});
     line.setLeft(line.left() + canvas.text(line, {row, {}}, softType(canvas)) + 1.5);
     if (recipe.lastUse.client)
-        line.setLeft(
-            line.left() + 1.5 +
-            canvas.text(line, {ViewText::tr("a token is its znode's zxid, as epoch:counter"), {}}, softType(canvas)));
+        line.setLeft(line.left() + 1.5 +
+                     canvas.text(line, {ViewText::tr("a token is its znode's zxid"), {}}, softType(canvas)));
     const Type right = softType(canvas, TextSize::Small, Qt::AlignRight);
     if (const int done = picture.line.hiddenDone; done > 0)
         line.setRight(line.right() - canvas.text(line, {ViewText::tr("done, not shown: %1").arg(done), {}}, right) -
