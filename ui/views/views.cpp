@@ -3,6 +3,7 @@
 
 #include "engine/core/base/kind_table.h"
 #include "ui/views/all/all_view.h"
+#include "ui/views/cap/cap_facts.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/cleared_servers.h"
 #include "ui/views/election/election_view.h"
@@ -125,13 +126,14 @@ Scaling scalingOf(ViewKind kind, const StageOptions& options) {
 }
 
 /// These views exist to show many details at once, so no lesson can leave one out of them.
-bool showsAllDetails(ViewKind kind) {
-    return kind == ViewKind::All || kind == ViewKind::Sequence || kind == ViewKind::Cap;
-}
+bool showsAllDetails(ViewKind kind) { return kind == ViewKind::All || kind == ViewKind::Sequence; }
 
 /// The room of the details that are left out goes to the rest.
 double zoomOfPlainView(ViewKind kind, const ViewInput& in, const Theme& theme, QSizeF size) {
-    const QSizeF needed = kind == ViewKind::Overview && overview::hasFewParts(in) ? QSizeF(60, 20) : QSizeF(72, 26);
+    if (kind == ViewKind::Cap && !isSmallCapLesson(in)) return 1;
+    QSizeF needed(72, 26);
+    if (kind == ViewKind::Overview && overview::hasFewParts(in)) needed = {60, 20};
+    if (kind == ViewKind::Cap) needed = {63, 22.6};
     const QSizeF usual = Canvas(theme, size, false, in.options.lostWidth, 1, scalingOf(kind, in.options)).size();
     return std::max(1.0, std::min(usual.width() / needed.width(), usual.height() / needed.height()));
 }

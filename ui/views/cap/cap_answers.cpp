@@ -30,7 +30,8 @@ QString capCallWord(const LookupAnswer& answer, const ClientView& client) {
     const QString reached = QString::fromStdString(answer.reached);
     if (answer.outcome == LookupOutcome::Refused) return {};
     if (reached.isEmpty() && !answer.isDone) return client.alive ? ViewText::tr("calling…") : QString();
-    if (reached.isEmpty()) return ViewText::tr("all failed");
+    if (reached.isEmpty())
+        return answer.failedCalls == 1 ? ViewText::tr("the call failed") : ViewText::tr("all failed");
     if (answer.failedCalls == 0) return ViewText::tr("reached %1").arg(reached);
     return ViewText::tr("reached %1 on try %2").arg(reached).arg(answer.failedCalls + 1);
 }
@@ -182,9 +183,14 @@ void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client,
     const bool isOld = isOfEarlierNetwork(*answer, in.cluster.cap.score), isLow = cell.height() < 3.2;
     const SimTime age = in.cluster.now - answer->time;
     const SimTime shownAge = age < sec(1) ? age : sec(age.us / sec(1).us);
-    const QString ago = isOld || age >= sec(3) ? ViewText::tr("%1 ago").arg(outageText(shownAge)) : QString();
+    const QString ago = isOld || (age >= sec(3) && in.shows(Detail::Timeouts))
+                            ? ViewText::tr("%1 ago").arg(outageText(shownAge))
+                            : QString();
     const QString call = capCallWord(*answer, *client.process);
-    const CapLook look = capLookOf(answer->kind, registry);
+    CapLook look = capLookOf(answer->kind, registry);
+    if (in.isPlain() && answer->kind == LookupKind::Fresh)
+        look.shortTitle = registry == Registry::ZooKeeper ? ViewText::tr("Got a list") : ViewText::tr("Own copy");
+    if (in.isPlain()) look.title = look.shortTitle;
     if (canvas.hasWords()) canvas.describe(name, capAnswerSentence(*answer, look, {call, ago}));
     const Tone tone = isOld ? canvas.plain() : canvas.tinted(look.ink);
     const Edge edge = isOld ? Edge::Dashed : Edge::Normal;

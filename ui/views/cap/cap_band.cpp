@@ -42,7 +42,7 @@ void drawCapTrade(Canvas& canvas, const ViewInput& in, const CapSide& side, Regi
     const CapView& cap = in.cluster.cap;
     const LookupTally* tally =
         cap.sides.size() > 1 ? cap.score.of(servers, static_cast<std::int32_t>(registry)) : nullptr;
-    if (!tally || servers == 0) return;
+    if (!tally || servers == 0 || !in.shows(Detail::Scores)) return;
     const auto write = [&](const QString& words, const QString& brief, Ink ink) {
         canvas.text(room, {words, brief, {}}, {TextSize::Body, FontRole::Strong, Qt::AlignRight, canvas.color(ink)});
     };
@@ -77,7 +77,7 @@ void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     canvas.box(band.frame, {mixed(canvas.color(Ink::Surface), tint, 0.04), canvas.color(Ink::Border), {}}, Edge::Thin,
                0.8);
     if (band.label.isEmpty()) return;
-    const CapColumns label = capColumnsOf(band.label);
+    const CapColumns label = capColumnsOf(in, band.label);
     Type type = softType(canvas);
     type.font = FontRole::Strong;
     if (servers.empty()) canvas.text(band.label, {ViewText::tr("These clients can reach all sides")}, type);
@@ -85,34 +85,47 @@ void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     // On a phone, the trade matters more than these words.
     const bool isBrief = label.zooKeeper.width() < 13 && in.cluster.cap.sides.size() > 1;
     const QString count = QStringLiteral("%1/%2").arg(side.up).arg(side.voters);
-    const QString preservation = isBrief ? QString() : selfPreservationWord(in.cluster.cap, servers);
+    const QString preservation = isBrief || in.isPlain() ? QString() : selfPreservationWord(in.cluster.cap, servers);
     const double left =
         isCounted ? canvas.text(label.zooKeeper, {isBrief ? count : quorum.arg(side.up).arg(side.voters), count}, type)
                   : 0;
     const double right = canvas.text(label.rival, {preservation, {}}, type);
+    if (right > 0) canvas.explainAs("preservation");
     drawCapTrade(canvas, in, *band.side, Registry::ZooKeeper, hasQuorum, label.zooKeeper.adjusted(left + 0.6, 0, 0, 0));
+    if (!in.shows(Detail::Eureka)) return;
     drawCapTrade(canvas, in, *band.side, capRivalOf(in.cluster.cap), hasQuorum,
                  label.rival.adjusted(right + 0.6, 0, 0, 0));
+}
+
+QString eurekaStateWord(const ViewInput& in, const CapServerView& server) {
+    if (!server.eureka) return in.shows(Detail::States) ? StageText::tr("DOWN") : ViewText::tr("off", "a server");
+    const auto count = static_cast<int>(server.leases.size());
+    return in.isPlain() ? ViewText::tr("%1 listed").arg(count) : leasesWord(count);
+}
+
+/// Returns what a tooltip or a screen reader says about the server.
+QStringList eurekaLinesOf(const ViewInput& in, const CapServerView& server) {
+    constexpr int kMostInstances = 8;
+    if (!in.isPlain()) return QStringList(eurekaSentence(server)) + leaseLines(server, in.cluster.now, kMostInstances);
+    QStringList lines{eurekaStateWord(in, server)};
+    for (const CapLeaseView& lease : server.leases) lines << QString::fromStdString(lease.instance);
+    return lines.mid(0, 1 + kMostInstances);
 }
 
 void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& server, const QRectF& card,
                     const CapListings* listings) {
     const QString id = serverWord(server.id, in.cluster.myIds);
     canvas.begin(keyOf("eureka", server.id.value), {HitKind::Eureka, server.id}, card);
-    if (canvas.hasWords())
-        canvas.describe(ViewText::tr("Eureka on %1").arg(id),
-                        (QStringList(eurekaSentence(server)) + leaseLines(server, in.cluster.now, 8)).join(u'\n'));
-    const Tone tone = !server.eureka          ? canvas.crashed()
-                      : server.selfPreserving ? canvas.tinted(Ink::Looking)
-                                              : canvas.plain();
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Eureka on %1").arg(id), eurekaLinesOf(in, server).join(u'\n'));
+    const bool isShielded = server.eureka && server.selfPreserving && !in.isPlain();
+    Tone tone = server.eureka ? canvas.plain() : canvas.crashed();
+    if (isShielded) tone = canvas.tinted(Ink::Looking);
     canvas.box(card, tone, isEurekaInFocus(in) && in.isFocus(server.id) ? Edge::Bold : Edge::Normal);
     const bool isTall = card.height() >= 3.4;
     const QRectF head = lineOf(card, 0, isTall ? 2.1 : card.height(), card.width() < 8 ? 0.45 : 0.7);
     Type type{TextSize::Large, FontRole::Strong};
     if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
     QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
-    const bool isShielded = server.eureka && server.selfPreserving;
-    const QString state = server.eureka ? leasesWord(static_cast<int>(server.leases.size())) : StageText::tr("DOWN");
     if ((isShielded || !server.eureka) && rest.width() >= 1) {
         canvas.icon({rest.left() + 0.55, head.center().y()}, 1.1, isShielded ? "shield" : "crash", tone.text);
         rest.setLeft(rest.left() + 1.5);
@@ -120,8 +133,10 @@ void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& se
     const QRectF row = isTall ? lineOf(card, 2, std::min(1.5, card.height() - 2.2), 0.45)
                               : QRectF(rest.left(), card.center().y() - 0.7, card.right() - 0.3 - rest.left(), 1.4);
     const bool isListed = listings && listings->draw(canvas, server.id, row);
-    if (isListed && !isTall) return;
-    canvas.text(isTall && !isListed ? lineOf(head, 2, 1.1) : rest, {state, {}}, {TextSize::Small, FontRole::Strong});
+    if (isListed && (!isTall || in.isPlain())) return;
+    const double used = canvas.text(isTall && !isListed ? lineOf(head, 2, 1.1) : rest,
+                                    {eurekaStateWord(in, server), {}}, {TextSize::Small, FontRole::Strong});
+    if (used > 0 && isListed) canvas.explainAs("lease");
 }
 
 std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& side, const CapColumns& head) {
@@ -132,7 +147,8 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
     if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
     const CapListings ofZooKeeper(in.cluster.cap, Registry::ZooKeeper), ofEureka(in.cluster.cap, Registry::Eureka);
     // A low card has room for its list or its state, and the list matters only while it is disputed.
-    const bool showsEurekaLists = ofEureka.disagree() || (!cards.empty() && cards.front().height() >= 3.4);
+    const bool showsEurekaLists =
+        in.isPlain() || ofEureka.disagree() || (!cards.empty() && cards.front().height() >= 3.4);
     for (std::size_t i = 0; i < cards.size(); ++i) {
         QRectF forCountdown;
         const auto drawService = [&](const QRectF& room) {
@@ -147,7 +163,7 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
         };
         drawServerCard(canvas, isEurekaInFocus(in) ? withoutCapFocus(in) : in, *shown[i], cards[i], drawService);
         drawCountdownOn(canvas, in, shown[i]->id, cards[i], forCountdown);
-        if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id))
+        if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id); eureka && in.shows(Detail::Eureka))
             drawEurekaCard(canvas, in, *eureka, cards[i].translated(head.rival.left() - head.zooKeeper.left(), 0),
                            showsEurekaLists ? &ofEureka : nullptr);
     }
@@ -176,10 +192,15 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
     const QString usual = isTall || address.isEmpty() ? place : address;
     const auto drawRole = [&](const QRectF& room) {
         if (!isTall) return;
-        const QRectF line = lineOf(room, 0, 1.1).adjusted(-0.2, 0, 0.4, 0);
+        // In a lesson, the line leaves room for the halo of an invited power button.
+        const QRectF line =
+            lineOf(room, in.isPlain() && room.height() > 1.45 ? 0.45 : 0, 1.1).adjusted(-0.2, 0, 0.4, 0);
         const SimTime every = client.service->every;
         const QString asks = ViewText::tr("asks every %1 s").arg(static_cast<double>(every.us) / 1e6);
         const QString role = ViewText::tr("consumer");
+        if (in.isPlain() && !address.isEmpty() &&
+            canvas.text(line, {ViewText::tr("provider at %1").arg(address), {}}, {TextSize::Small}) > 0)
+            return;
         if (!address.isEmpty()) canvas.userText(line, address, {TextSize::Small, FontRole::MonoStrong});
         else canvas.text(line, {every.us > 0 ? asks : role, role, {}}, {TextSize::Small});
     };
@@ -190,7 +211,7 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
 }
 
 void drawCapConsumer(Canvas& canvas, const ViewInput& in, const CapClient& client, const QRectF& row) {
-    CapColumns columns = capColumnsOf(row);
+    CapColumns columns = capColumnsOf(in, row);
     const double inset = std::max(0.0, (columns.clients.width() - 12) / 2);
     const QRectF card = columns.clients.adjusted(inset, 0, -inset, 0);
     drawCapClient(canvas, in, client, card);
@@ -200,14 +221,15 @@ void drawCapConsumer(Canvas& canvas, const ViewInput& in, const CapClient& clien
                       columns.zooKeeper.translated(0, columns.zooKeeper.height() + kCapGap), card.left());
     }
     drawCapAnswer(canvas, in, client, Registry::ZooKeeper, columns.zooKeeper, card.left());
-    drawCapAnswer(canvas, in, client, capRivalOf(in.cluster.cap), columns.rival, card.right());
+    if (in.shows(Detail::Eureka))
+        drawCapAnswer(canvas, in, client, capRivalOf(in.cluster.cap), columns.rival, card.right());
 }
 
 }  // namespace
 
 CapDrawn drawCapBand(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const CapSide& side = *band.side;
-    const CapColumns head = capColumnsOf(band.head);
+    const CapColumns head = capColumnsOf(in, band.head);
     drawCapFrame(canvas, in, band);
     const std::size_t servers = drawCapServers(canvas, in, side, head);
     const std::vector<QRectF> cards = capGridOf(side.providers.size(), head.clients, 6);

@@ -43,4 +43,8 @@ std::vector<CapSide> capSidesOf(const ClusterView& cluster) {
 
 Registry capRivalOf(const CapView& cap) { return cap.eureka ? Registry::Eureka : Registry::ZooKeeperCache; }
 
+bool isSmallCapLesson(const ViewInput& in) {
+    return in.isPlain() && in.cluster.cap.any && in.cluster.servers.size() <= 3 && in.cluster.cap.clients.size() <= 2;
+}
+
 }  // namespace zab

@@ -2,7 +2,7 @@
 // Who is on which side of the partition.
 #pragma once
 
-#include "engine/simulator/lab/cluster_view.h"
+#include "ui/views/kit/view_input.h"
 
 namespace zab {
 
@@ -25,5 +25,8 @@ struct CapSide {
 std::vector<CapSide> capSidesOf(const ClusterView& cluster);
 /// What ZooKeeper is compared with: Eureka, or else the clients' own copies of ZooKeeper's list.
 Registry capRivalOf(const CapView& cap);
+/// Whether a lesson with details has room for a large picture: at most three servers, a provider and a consumer. Such a
+/// picture has no bars, which compare the consumers of several sides.
+bool isSmallCapLesson(const ViewInput& in);
 
 }  // namespace zab

@@ -87,11 +87,11 @@ double capWantedHead(const CapSide& side, const CapColumns& columns) {
     return std::max(0.0, rows * (kCapTallCard + kCapGap) - kCapGap);
 }
 
-CapBand capBandIn(const QRectF& frame, const CapShare& share, const CapDensity& density) {
+CapBand capBandIn(const ViewInput& in, const QRectF& frame, const CapShare& share, const CapDensity& density) {
     const CapSide& side = *share.side;
     const QRectF inner = frame.adjusted(density.margin + 0.2, density.margin, -density.margin - 0.2, -density.margin);
     double spare = frame.height() - capHeightOf(share, density), top = inner.top() + density.label;
-    const double wanted = capWantedHead(side, capColumnsOf(inner));
+    const double wanted = capWantedHead(side, capColumnsOf(in, inner));
     const double head = wanted > 0 ? std::min(wanted, density.head + spare) : 0;
     spare -= std::max(0.0, head - density.head);
     const double air = spare / static_cast<double>(share.consumers + 2);
@@ -108,16 +108,23 @@ CapBand capBandIn(const QRectF& frame, const CapShare& share, const CapDensity& 
 
 }  // namespace
 
-CapColumns capColumnsOf(const QRectF& row) {
+CapColumns capColumnsOf(const ViewInput& in, const QRectF& row) {
+    if (!in.shows(Detail::Eureka)) {
+        const double clients = std::max(9.0, row.width() * 0.3);
+        return {row.adjusted(0, 0, -clients - 0.6, 0), row.adjusted(row.width() - clients, 0, 0, 0),
+                row.adjusted(row.width(), 0, 0, 0)};
+    }
     double clients = row.width() < 56 ? 6.6 : std::min(17.0, row.width() * 0.23), gap = row.width() < 56 ? 0.6 : 1.2;
     if (row.width() < 36) clients = 5.8, gap = 0.25;
+    // A lesson may ask for a click on a client's power button, which a narrower card lacks.
+    if (isSmallCapLesson(in)) clients = std::max({clients, 6.1, row.width() * 0.2});
     const double half = (row.width() - clients) / 2 - gap;
     return {{row.left(), row.top(), half, row.height()},
             {row.left() + half + gap, row.top(), clients, row.height()},
             {row.right() - half, row.top(), half, row.height()}};
 }
 
-std::vector<CapBand> capBandsOf(const std::vector<CapSide>& sides, const QRectF& area) {
+std::vector<CapBand> capBandsOf(const ViewInput& in, const std::vector<CapSide>& sides, const QRectF& area) {
     const CapDensity density = capDensityFor(sides, area.height());
     const std::vector<CapShare> shares = capSharesThatFit(sides, density, area.height());
     const double spare = (area.height() - capHeightOf(shares, density)) / static_cast<double>(shares.size());
@@ -125,7 +132,7 @@ std::vector<CapBand> capBandsOf(const std::vector<CapSide>& sides, const QRectF&
     double top = area.top();
     for (const CapShare& share : shares) {
         const double height = capHeightOf(share, density) + std::max(0.0, spare);
-        bands.push_back(capBandIn({area.left(), top, area.width(), height}, share, density));
+        bands.push_back(capBandIn(in, {area.left(), top, area.width(), height}, share, density));
         top += height + density.between;
     }
     return bands;

@@ -9,11 +9,11 @@
 
 namespace zab {
 
-/// The three columns into which a row of the view is divided.
+/// The three columns into which a row of the view is divided. `rival` has no width while a lesson hides Eureka.
 struct CapColumns {
     QRectF zooKeeper, clients, rival;
 };
-CapColumns capColumnsOf(const QRectF& row);
+CapColumns capColumnsOf(const ViewInput& in, const QRectF& row);
 
 struct CapBand {
     const CapSide* side = nullptr;
@@ -26,7 +26,7 @@ struct CapBand {
 inline constexpr double kCapGap = 0.4;
 
 /// Leaves out the sides and consumers that do not fit.
-std::vector<CapBand> capBandsOf(const std::vector<CapSide>& sides, const QRectF& area);
+std::vector<CapBand> capBandsOf(const ViewInput& in, const std::vector<CapSide>& sides, const QRectF& area);
 /// The places of up to `count` cards, in the middle of `area`.
 std::vector<QRectF> capGridOf(std::size_t count, const QRectF& area, double leastWidth);
 

@@ -115,8 +115,10 @@ void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, cons
     QRectF rest = line.adjusted(used + 0.7, 0, 0, 0);
     const QString key = ViewText::tr("C: consistency · A: availability · P: partition tolerance");
     const Type remark = softType(canvas, TextSize::Small, Qt::AlignRight);
-    rest.setRight(rest.right() - 1 -
-                  (hidden.isEmpty() ? canvas.text(rest, {key, {}}, remark) : canvas.text(rest, {hidden}, remark)));
+    const double remarkWidth =
+        hidden.isEmpty() ? canvas.text(rest, {key, {}}, remark) : canvas.text(rest, {hidden}, remark);
+    rest.setRight(rest.right() - 1 - remarkWidth);
+    if (remarkWidth > 0 && hidden.isEmpty()) canvas.explainAs("tolerance");
     if (!score.partitioned) return;
     const SimTime elapsed = score.healed.value_or(in.cluster.now) - *score.partitioned;
     const QString length = outageText(elapsed < sec(1) ? elapsed : sec(elapsed.us / sec(1).us));
@@ -125,10 +127,11 @@ void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, cons
 }
 
 void drawCapScoreRow(Canvas& canvas, const ViewInput& in, std::uint32_t side, const QRectF& row) {
-    const CapColumns columns = capColumnsOf(row.adjusted(0, 0.08, 0, -0.08));
+    const CapColumns columns = capColumnsOf(in, row.adjusted(0, 0.08, 0, -0.08));
     drawCapBar(canvas, in.cluster.cap.score, side, Registry::ZooKeeper, columns.zooKeeper);
     drawCapSideName(canvas, in, side, columns.clients);
-    drawCapBar(canvas, in.cluster.cap.score, side, capRivalOf(in.cluster.cap), columns.rival);
+    if (in.shows(Detail::Eureka))
+        drawCapBar(canvas, in.cluster.cap.score, side, capRivalOf(in.cluster.cap), columns.rival);
 }
 
 }  // namespace zab

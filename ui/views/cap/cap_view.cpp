@@ -48,42 +48,47 @@ double drawCapPartitionButton(Canvas& canvas, const ViewInput& in, const QRectF&
         partition.sides[2 * (i + 1) < servers.size() ? 0 : 1].push_back(servers[i].id);
     drawButton(canvas, in, line.adjusted(line.width() - width, 0, 0, 0), QLatin1String(kCapPartition), label,
                isSplit ? Command(HealAll{}) : Command(std::move(partition)));
-    return width + 0.5;
+    return canvas.has({.kind = HitKind::Button, .path = kCapPartition}) ? width + 0.5 : 0;
 }
 
 /// The remarks say how a client asks. What a registry does in a partition is left to the run, and to the questions.
 void drawCapHeadings(Canvas& canvas, const ViewInput& in, const QRectF& line, bool namesSelfPreservation) {
     const CapView& cap = in.cluster.cap;
-    const CapColumns columns = capColumnsOf(line.adjusted(0.7, 0, -0.7, 0));
+    const CapColumns columns = capColumnsOf(in, line.adjusted(0.7, 0, -0.7, 0));
     const auto forButton = [](const QRectF& room) { return lineOf(room, (room.height() - 1.5) / 2, 1.5); };
-    const double button = drawCapPartitionButton(canvas, in, forButton(columns.zooKeeper));
+    const bool hasRival = in.shows(Detail::Eureka);
+    const QRectF left = hasRival ? columns.zooKeeper : columns.zooKeeper.united(columns.clients);
+    const double button = drawCapPartitionButton(canvas, in, forButton(left));
     const QString disagree = ViewText::tr("servers list different instances");
+    const QString asks = isSmallCapLesson(in) ? QString() : ViewText::tr("clients ask a server every time");
     const bool isZooKeeperSplit = cap.sides.size() > 1 && CapListings(cap, Registry::ZooKeeper).disagree();
-    drawHeading(canvas, columns.zooKeeper.adjusted(0, 0, -button, 0), capRegistryName(Registry::ZooKeeper),
-                isZooKeeperSplit ? disagree : ViewText::tr("clients ask a server every time"));
+    drawHeading(canvas, left.adjusted(0, 0, -button, 0), capRegistryName(Registry::ZooKeeper),
+                isZooKeeperSplit ? disagree : asks);
+    if (!hasRival) return;
     std::vector<const ServerView*> servers;
     servers.reserve(in.cluster.servers.size());
     for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
     QString remark = cap.eureka ? ViewText::tr("clients keep a copy of the list") : ViewText::tr("updated by watches");
     if (CapListings(cap, Registry::Eureka).disagree()) remark = disagree;
-    if (cap.eureka && namesSelfPreservation) remark = selfPreservationWord(cap, servers);
+    if (cap.eureka && namesSelfPreservation && !in.isPlain()) remark = selfPreservationWord(cap, servers);
     const bool isBrief = !cap.eureka && columns.rival.width() < 14;
-    drawHeading(canvas, columns.rival, isBrief ? ViewText::tr("Cached copy") : capRegistryName(capRivalOf(cap)),
-                remark);
+    drawHeading(canvas, columns.rival, isBrief ? ViewText::tr("Cached copy") : capRegistryName(capRivalOf(cap)), remark,
+                cap.eureka ? "eureka" : "cache");
     QRectF middle = columns.clients;
     middle.setRight(middle.right() - drawMenuButton(canvas, in, forButton(middle), kCapMenu, ViewText::tr("Clients")));
     canvas.begin({});
-    if (cap.paths.size() == 1 && middle.width() > 10)
+    if (cap.paths.size() == 1 && middle.width() > 10 && !in.options.isQuiet)
         canvas.userText(middle, QString::fromStdString(cap.paths.front()),
                         {TextSize::Body, FontRole::Mono, Qt::AlignHCenter, canvas.color(Ink::TextSoft)});
 }
 
-void drawCapCut(Canvas& canvas, const CapBand& above, const CapBand& below) {
+void drawCapCut(Canvas& canvas, const ViewInput& in, const CapBand& above, const CapBand& below) {
     const QRectF gap(above.frame.bottomLeft(), below.frame.topRight());
     const QColor color = canvas.color(Ink::DownText);
     const double y = gap.center().y();
     canvas.begin(keyOf("cap cut", below.side->servers.front()->id.value));
-    const double used = canvas.text(gap, {gap.height() > 1.1 ? ViewText::tr("partition (P)") : QString()},
+    const QString name = in.shows(Detail::Scores) ? ViewText::tr("partition (P)") : ViewText::tr("partition");
+    const double used = canvas.text(gap, {gap.height() > 1.1 ? name : QString()},
                                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter, color});
     const double opening = used > 0 ? used / 2 + 0.6 : 0;
     canvas.line({QPointF(gap.left(), y), QPointF(gap.center().x() - opening, y)}, color, Edge::Dashed);
@@ -104,7 +109,7 @@ QString capHiddenWord(const ClusterView& cluster, const std::vector<CapSide>& si
 /// In the place of Eureka's servers.
 void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const CapView& cap = in.cluster.cap;
-    const CapColumns head = capColumnsOf(band.head);
+    const CapColumns head = capColumnsOf(in, band.head);
     canvas.begin({});
     if (cap.eureka || head.rival.height() < 3.9 || head.rival.width() < 18) return;
     if (!drawAddEureka(canvas, in, head.rival.adjusted(0, 0.7, 0, 0)))
@@ -119,20 +124,24 @@ void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const CapView& cap = in.cluster.cap;
     if (!hasRegistries(in.cluster)) return drawCapInvitation(canvas, in, area);
     const bool isLow = area.height() < 24;
-    const double heading = isLow ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6, bar = isLow ? 1.3 : 1.6;
+    const double heading = isLow && !isSmallCapLesson(in) ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6,
+                 bar = isLow ? 1.3 : 1.6;
     const std::vector<std::uint32_t> rows = capScoreRows(cap.score);
     const double bars = bar * std::max(2.0, static_cast<double>(rows.size()));
     const QRectF score = lineOf(area, area.height() - period - bars + 0.3, period + bars, 0.7);
+    const bool hasBars = in.shows(Detail::Scores) && !isSmallCapLesson(in);
     const std::vector<CapSide> sides = capSidesOf(in.cluster);
-    const std::vector<CapBand> bands = capBandsOf(sides, area.adjusted(0, heading, 0, -score.height()));
+    const std::vector<CapBand> bands =
+        capBandsOf(in, sides, area.adjusted(0, heading, 0, hasBars ? -score.height() : 0));
     drawCapHeadings(canvas, in, lineOf(area, -0.2, heading), bands.front().label.isEmpty());
     CapDrawn drawn;
     for (std::size_t i = 0; i < bands.size(); ++i) {
         const CapDrawn more = drawCapBand(canvas, in, bands[i]);
         drawn = {drawn.servers + more.servers, drawn.clients + more.clients};
-        if (i > 0 && !bands[i].side->servers.empty()) drawCapCut(canvas, bands[i - 1], bands[i]);
+        if (i > 0 && !bands[i].side->servers.empty()) drawCapCut(canvas, in, bands[i - 1], bands[i]);
     }
     drawCapAdvice(canvas, in, bands.front());
+    if (!hasBars) return;
     if (cap.clients.empty()) {
         canvas.paragraph(score, ViewText::tr("Click Clients to add providers and consumers."),
                          softType(canvas, TextSize::Body, Qt::AlignHCenter));
