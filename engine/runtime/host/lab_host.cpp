@@ -336,7 +336,7 @@ Progress LabHost::progressOf(int branch) {
     p.view = chosen.value_or(its.narrates() ? step.view : step.shownView());
     p.details = m_branches.shownDetails(branch);
     p.highlights = highlightsOfCaption(m_branches.run(branch));
-    if (const Command* next = its.nextCommand(); next && its.narrates() && !m_branches.both() && isClickable(*next)) p.nextClick = *next;
+    if (const Command* next = its.nextCommand(); next && its.narrates() && !m_branches.both() && canBeInvited(*next)) p.nextClick = *next;
     p.invites = p.nextClick && its.isAtInvitation() && !p.playing;
     p.keepsCaption = p.playing && its.narrates() && its.asksQuestions() && !m_branches.both();
     if (its.hasGoal()) p.goal = m_playback.goal();

@@ -72,7 +72,7 @@ DetailsLine parseDetailsLine(LineReader& line) {
     return details;
 }
 
-/// An `invite` line is between a caption and the command that it asks the user to click.
+/// An `invite` line is between a caption and the command that it asks the user to click or to type.
 void checkInvitations(const std::vector<Statement>& statements) {
     for (auto line = statements.begin(); line != statements.end(); ++line) {
         if (!cueOf<Invitation>(*line)) continue;
@@ -81,7 +81,7 @@ void checkInvitations(const std::vector<Statement>& statements) {
         const auto* command = after == statements.end() ? nullptr : std::get_if<Command>(&after->what);
         const bool followsCaption = before != statements.rend() && textOf(*before) && !textOf(*before)->asks();
         if (!followsCaption) throw ParseFailure{line->column, say::followsLine("invite", "say"), line->line};
-        if (!command || !isClickable(*command)) throw ParseFailure{line->column, say::inviteNeedsClick, line->line};
+        if (!command || !canBeInvited(*command)) throw ParseFailure{line->column, say::inviteNeedsClick, line->line};
     }
 }
 

@@ -35,4 +35,15 @@ bool isSameClick(const Command& a, const Command& b) {
            haveSameTarget<HealLink>(a, b, endsOf);
 }
 
+ClientId typistOf(const Command& command) {
+    if (const auto* close = std::get_if<CloseClient>(&command))
+        return close->last > close->client ? ClientId() : close->client;
+    const auto* call = std::get_if<ClientCall>(&command);
+    if (!call || call->manner != CallManner()) return {};
+    constexpr OpCode kTyped[] = {OpCode::Create,  OpCode::CreateContainer, OpCode::CreateTtl,
+                                 OpCode::SetData, OpCode::Delete,          OpCode::GetData,
+                                 OpCode::Exists,  OpCode::GetChildren,     OpCode::Sync};
+    return std::ranges::count(kTyped, call->request.op()) > 0 ? call->client : ClientId();
+}
+
 }  // namespace zab

@@ -235,7 +235,7 @@ private:
         if (m_action == m_recordedRun.deeds.size()) return false;
         const RecordedRun::UserAction& next = m_recordedRun.deeds[m_action];
         const bool isLastHere = entry + 1 == m_entries.size() || m_entries[entry + 1].at.steps > at.steps;
-        return isLastHere && next.at.steps == at.steps && next.at.time == at.time && isClickable(next.command);
+        return isLastHere && next.at.steps == at.steps && next.at.time == at.time && canBeInvited(next.command);
     }
 
     /// Returns the line for that, or nothing if the lesson is in that view already.

@@ -3,6 +3,7 @@
 #include "engine/script/zkcli/input.h"
 #include "engine/script/zkcli/shell_line.h"
 #include "engine/script/zkcli/terminal.h"
+#include "engine/script/zkcli/typing.h"
 #include "engine/simulator/lab/lab.h"
 
 #include <QtTest>
@@ -80,6 +81,35 @@ private slots:
         for (const auto& [line, request] : cases)
             QCOMPARE(QString::fromStdString(formatCommand(ClientCall{ClientId{1}, parsed(line).request})).mid(3),
                      request);
+    }
+    void aRequestHasTheLineThatGivesIt() {
+        for (const char* line : {"create /a", "create -s -e /a/ \"x y\"", "create -c /c \"\"", "create -t 50 /t x",
+                                 "create /a x world:anyone:r", "set -v 3 /a 'say \"x\"'", "delete -v 0 /a", "get -w /a",
+                                 "stat /a", "ls -w /", "sync /"})
+            QCOMPARE(QString::fromStdString(zkcli::lineOf(ClientCall{ClientId{1}, parsed(line).request})), line);
+        QVERIFY(zkcli::lineOf(ClientCall{ClientId{1}, {OpCode::SetData, "/a", false, "both ' and \" quotes"}}).empty());
+        QVERIFY(!zkcli::means(parsed("deleteall /a"), ClientCall{ClientId{1}, parsed("delete /a").request}));
+    }
+    void otherWordsForACommandGetASuggestion() {
+        const std::pair<const char*, const char*> cases[] = {
+            {"getData /a", "get /a"},
+            {"read /a", "get /a"},
+            {"exists /a", "stat /a"},
+            {"getChildren(/a) + watch", "ls -w /a"},
+            {"setData(/a, \"x y\") if version 2", "set -v 2 /a \"x y\""},
+            {"create /price = 10", "create /price 10"},
+            {"create /c \"x\" ephemeral", "create -e /c x"},
+            {"craete /a", "create /a"},
+            {"set /a =", ""},
+            {"get /a watch", ""},
+            {"ls2 /a", ""},
+            {"rmr /a", ""},
+            {"start S9", ""},
+            {"C1 get /a", ""},
+            {"(/)", ""},
+            {"", ""},
+        };
+        for (const auto& [line, meant] : cases) QCOMPARE(QString::fromStdString(zkcli::suggestionFor(line)), meant);
     }
     void labLinesAreNotZkCli() {
         for (const char* line : {"C1 get /a", "crash S1", "set reconfigEnabled yes", "say \"zkCli.sh\"", ""})

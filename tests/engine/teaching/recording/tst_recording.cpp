@@ -149,6 +149,14 @@ private slots:
         QVERIFY2(text.contains("details zxids\naside \"Two\"\ninvite\n"), qPrintable(text));
     }
 
+    void anInvitationToTypeIsKept() {
+        const Demonstration played(
+            "servers 3\nstart all\nC1 connect S1\nrun 3s\nsay \"One\"\ninvite\nC1 get /a\nrun 1s\nsay \"Two\"\n");
+        const auto run = std::get<RecordedRun>(recordedRunOf(played.run.player.document()));
+        const QString text = QString::fromStdString(finishSlices(lessonOf(run, "T", run.texts, english)).text);
+        QVERIFY2(text.simplified().contains("invite C1 get /a"), qPrintable(text));
+    }
+
     void everyTextComesAtTheStateAtWhichItWasWritten() {
         std::string all;
         for (const std::uint64_t seed : tests::seedsToTry(60, 500)) {
