@@ -9,6 +9,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/inspect/console_shell.h"
 #include "ui/widgets/shell/panel_tabs.h"
+#include "ui/words/details/terminal_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
@@ -42,13 +43,6 @@ public:
     using QValidator::QValidator;
     State validate(QString& text, int&) const override { return text.size() > kLongestPaste ? Invalid : Acceptable; }
 };
-
-QStringList consoleLinesOf(QString text) {
-    static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
-    QStringList lines;
-    for (const std::string& line : zkcli::commandLines(text.replace(lineEnds, QStringLiteral("\n")).toStdString())) lines << QString::fromStdString(line);
-    return lines;
-}
 
 }  // namespace
 
@@ -254,7 +248,8 @@ bool ConsolePanel::enterLine(const QString& line) {
     }
     const auto parsed = parseTyped(typed, withAddedServers(m_bench.client.scenario(), *m_bench.feed.view()));
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {
-        explain(tr("column %1: %2").arg(error->column).arg(engineSentence(error->message)), line);
+        const QString advice = zkCliAdviceOn(line);
+        explain(advice.isEmpty() ? tr("column %1: %2").arg(error->column).arg(engineSentence(error->message)) : advice, line);
         return false;
     }
     for (const Statement& statement : std::get<std::vector<Statement>>(parsed)) {
@@ -271,6 +266,7 @@ bool ConsolePanel::enterZkCli(const zkcli::Invocation& invocation, const QString
     const Progress& progress = m_bench.feed.progress();
     static const QRegularExpression fullWidth(QStringLiteral("\\s[\u201c\u2018\uff0f]"));
     if (line.contains(fullWidth)) print(tr("Full-width quotes and slashes are ordinary characters to zkCli. Switch your input method to English to type them."), Tone::Note);
+    const QString advice = zkCliAdviceOn(line);
     QStringList problems;
     if (!progress.can.takesCommands || progress.broken || m_bench.feed.view()->servers.empty()) {
         problems << tr("zkCli commands need a simulated run. Open the sandbox first.");
@@ -278,10 +274,11 @@ bool ConsolePanel::enterZkCli(const zkcli::Invocation& invocation, const QString
         for (const Phrase& remark : invocation.remarks) problems << engineSentence(remark);
     } else {   // a tutorial may show a mistake on purpose
         m_zkCli.start(invocation, m_hurries);
+        if (!advice.isEmpty()) print(advice, Tone::Note);
         return true;
     }
     print(QStringLiteral("> ") + line, Tone::Input);
-    explain(problems.mid(0, 2).join(QLatin1Char('\n')), line);
+    explain((problems.mid(0, 2) << advice).join(QLatin1Char('\n')).trimmed(), line);
     return false;
 }
 
@@ -441,6 +438,8 @@ void ConsolePanel::printNewEvents() {
     int printed = 0, left = 0;
     for (EventId id = first; id < end; ++id) {
         const Event& e = trace.at(id);
+        const bool isFromButton = isVisible() && !isBusy() && m_given.isEmpty() && printed < kMostAnswersPerBatch;
+        if (const QString echo = isFromButton ? echoOf(e, trace) : QString(); !echo.isEmpty()) print(echo, Tone::Input);
         if (m_zkCli.observe(e) || !hasTrait(e.kind, trait::Answer) || !listens()) continue;
         if (printed == kMostAnswersPerBatch) {
             ++left;
@@ -483,6 +482,7 @@ bool ConsolePanel::takesKey(const QKeyEvent& event, bool isInLines) {
 }
 
 bool ConsolePanel::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_input && event->type() == QEvent::Show && m_output->document()->isEmpty()) print(echoOfLastAction(m_bench.feed), Tone::Input);
     const bool isKey = (watched == m_input || watched == m_lines) && event->type() == QEvent::KeyPress;
     return (isKey && takesKey(*static_cast<QKeyEvent*>(event), watched == m_lines)) || Card::eventFilter(watched, event);
 }

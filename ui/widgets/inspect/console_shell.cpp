@@ -2,9 +2,12 @@
 #include "ui/widgets/inspect/console_shell.h"
 
 #include "engine/script/zkcli/input.h"
+#include "engine/simulator/world/click.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/words/details/terminal_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace zab {
 namespace {
@@ -116,7 +119,30 @@ private:
     ShellPlan m_plan;
 };
 
+QString echoOfCommand(const Command* command) {
+    constexpr std::size_t kLongestEcho = 1000;
+    if (!command) return {};
+    const std::string line = zkcli::lineOf(*command);
+    if (line.empty() || line.size() > kLongestEcho) return {};
+    return promptOf(typistOf(*command)) + u' ' + QString::fromStdString(line);
+}
+
 }  // namespace
+
+QStringList consoleLinesOf(QString text) {
+    static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
+    QStringList lines;
+    for (const std::string& line : zkcli::commandLines(text.replace(lineEnds, QStringLiteral("\n")).toStdString()))
+        lines << QString::fromStdString(line);
+    return lines;
+}
+
+QString echoOf(const Event& e, const Trace& trace) { return echoOfCommand(trace.command(e)); }
+
+QString echoOfLastAction(const TraceFeed& feed) {
+    const TakenActions& actions = feed.progress().actions;
+    return actions && !actions->empty() ? echoOfCommand(actions->back().last.command.get()) : QString();
+}
 
 ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const TraceFeed& feed) {
     const ClusterView& view = *feed.view();

@@ -7,10 +7,11 @@
 #include "engine/script/zkcli/shell_line.h"
 #include "engine/simulator/lab/cluster_view.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace zab {
 
+class Trace;
 class TraceFeed;
 struct Progress;
 
@@ -22,6 +23,12 @@ struct ShellPlan {
 
 /// `server` may be the next one that the run has room for.
 ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const TraceFeed& feed);
+/// Returns the lines to run, whichever line ends the text has.
+QStringList consoleLinesOf(QString text);
+/// Returns the event's request as one would type it, with a prompt. The text is empty for any other event.
+QString echoOf(const Event& e, const Trace& trace);
+/// Returns the same for the user's newest action.
+QString echoOfLastAction(const TraceFeed& feed);
 /// One note for each pasted line that looks like a command, but will not run.
 zkcli::Output notesOnSkippedLines(QString text);
 /// For parsing a typed line, in which "all" means the servers that were added, too.

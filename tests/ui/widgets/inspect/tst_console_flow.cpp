@@ -95,6 +95,26 @@ private slots:
         enter("get -x /a");
         QVERIFY2(console().reason().contains("since 3.8.5"), qPrintable(console().reason()));
     }
+    void aFormFromElsewhereGetsItsZkCliLine() {
+        enter("getData /a");
+        QCOMPARE(console().reason(), "In zkCli, write: get /a");
+        enter("create /price = 10");
+        QVERIFY(console().reason().endsWith("InvalidACL\nIn zkCli, write: create /price 10"));
+        enter("create /a");
+        enter("set /a = 20");
+        expect("In zkCli, write: set /a 20\nversion No is not valid : /a");
+    }
+    void aButtonShowsItsZkCliLine() {
+        shell().hide("console");
+        clickText("Write");
+        showView("console");
+        QCOMPARE(console().transcript(), "C1> create /a \"value 1\"");
+        clickText("Read");
+        expect("> get /a\n");
+        enter("ls /");
+        enter("C1 children /");
+        QCOMPARE(console().transcript().count("ls /"), 1);
+    }
     void itHasNothingFromWhileItWasClosed() {
         shell().hide("console");
         trigger("lesson.14");
