@@ -188,7 +188,7 @@ private slots:
     void aClientShowsItsLastReplyAndStaysWhenItCrashes() {
         const std::string read = "C1 connect S2\nC1 create /a \"7\"\nC1 get /a\nrun until quiet";
         const StageScene before = overviewOf(runningThen("servers 3", read));
-        QCOMPARE(textOf(*thingsOf(before, HitKind::Answer).at(0)), "getData /a read “7”");
+        QCOMPARE(textOf(*thingsOf(before, HitKind::Answer).at(0)), "getData(/a) read “7”");
         const StageScene after = overviewOf(runningThen("servers 3", read + "\nC1 crash\nrun 1s"));
         QCOMPARE(textOf(*thingsOf(after, HitKind::Client).at(0)), "C1 DOWN");
         QVERIFY(thingsOf(before, HitKind::Client)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views with less in them: what a lesson's details leave out, and what a standalone server does not have.
 #include "engine/script/player/caption_numbers.h"
+#include "engine/script/zkcli/typing.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/features/course/curriculum.h"
 
@@ -128,6 +129,37 @@ private slots:
         moment.options.paths = {"/c", "/d"};
         const QString text = textOf(sceneOf(ViewKind::Logs, moment));
         QVERIFY2(text.count("no /c") == 3 && !text.contains("/d"), qPrintable(text));
+    }
+
+    void whatLooksLikeACommandWorksInTheConsole() {
+        // A command ends where the words about its outcome begin.
+        const QRegularExpression command(
+            R"((?:^|: |\d )((?:create\w*|set|get\w*|setData|delete|read|write|list|ls|stat|exists|watch|sync) /.*?)(?:: | →| ·|$))");
+        QMap<QString, QString> drawn;
+        const auto collect = [&](ViewKind kind, const tests::Moment& moment) {
+            const StageScene scene = sceneOf(kind, moment);
+            for (const Shape* shape : tests::shapesOf(scene))
+                if (const auto match = command.match(shape->text); match.hasMatch())
+                    drawn[match.captured(1)] = moment.name + ": " + shape->text;
+        };
+        for (const auto& lessons : {courseStories(), courseLessons()}) {
+            for (const CourseLesson& lesson : lessons) {
+                for (tests::Moment& moment : captionsOf(lesson)) {
+                    collect(moment.ownView, moment);
+                    moment.options.details = {};
+                    for (const ViewKind kind : {moment.ownView, ViewKind::Writes, ViewKind::Sequence})
+                        collect(kind, moment);
+                }
+            }
+        }
+        QVERIFY(drawn.contains("get /price") && drawn.contains("set /price 20"));
+        drawn.removeIf([](QMap<QString, QString>::iterator entry) {
+            const std::string line = entry.key().toStdString();
+            const auto parsed = zkcli::parseInvocation(line);
+            return parsed && parsed->kind == zkcli::Invocation::Kind::Call && parsed->remarks.empty() &&
+                   zkcli::suggestionFor(line).empty();
+        });
+        QVERIFY2(drawn.isEmpty(), qPrintable(drawn.values().join('\n')));
     }
 
     void aStandaloneServerIsNoLeaderInAnyView() {

@@ -125,7 +125,7 @@ private slots:
         const StageScene scene = sceneOf(ViewKind::Election, tests::momentAfter(lost));
         QCOMPARE(thingsOf(scene, HitKind::Client).size(), 1U);
         QCOMPARE(textOf(*thingWithKey(scene, keyOf("answer", 1))),
-                 "setData /a \"2\" CONNECTIONLOSS sent to S1, forwarded to S5, and numbered 1.8");
+                 "setData(/a, \"2\") CONNECTIONLOSS sent to S1, forwarded to S5, and numbered 1.8");
     }
 
     void theClientThatWaitsHasARowAndIdleOnesAreChips() {

@@ -146,7 +146,7 @@ private slots:
 
     void aReadTellsItsValueAndAWatchItsEvent() {
         const QString told = toldAfter("C1 create /a \"x\"\nrun 1s\nC1 get /a watch\nrun 1s\nC1 delete /a\nrun 1s\n");
-        QVERIFY2(told.contains("getData /a + watch | \"x\" | delete /a") && told.contains("NodeDeleted /a"),
+        QVERIFY2(told.contains("getData(/a) + watch | \"x\" | delete /a") && told.contains("NodeDeleted /a"),
                  qPrintable(told));
     }
 
@@ -197,7 +197,7 @@ private slots:
     void repeatsAreFoldedAndTrafficIsLeftOut() {
         std::string reads;
         for (int i = 0; i < 6; ++i) reads += "C1 get /zookeeper\nrun 10ms\n";
-        QCOMPARE(toldAfter(reads), "connected | getData /zookeeper | no data | 5 more times");
+        QCOMPARE(toldAfter(reads), "connected | getData(/zookeeper) | no data | 5 more times");
         const QString busy = toldAfter("traffic on\nrun 5s\ncrash S5\nrun 8s\n");
         QVERIFY2(busy.contains("elected") && !busy.contains("PROPOSAL") && !busy.contains("job-lock"),
                  qPrintable(busy));
@@ -239,7 +239,7 @@ private slots:
         QTest::newRow("a race") << "C1 create /x;C2 create /x;run 1s"
                                 << QStringList{"create /x", "create /x", "PROPOSAL", "NODEEXISTS"};
         QTest::newRow("all off and on") << "C1 create /e ephemeral;run 1s;crash all;run 1s;start all;run 6s"
-                                        << QStringList{"create /e", "crashed", "started", "leads epoch 2",
+                                        << QStringList{"create(/e)", "crashed", "started", "leads epoch 2",
                                                        "reconnected"};
         QTest::newRow("a waiter crashes")
             << "C1 lock /l;run 1s;C2 lock /l;run 1s;C5 lock /l;run 1s;C2 crash;run 40s"
@@ -250,7 +250,7 @@ private slots:
         QTest::newRow("a full disk") << "fill S4;C1 create /a;run 3s"
                                      << QStringList{"S4's disk full", "cannot write its log"};
         QTest::newRow("a stale read") << R"(C1 create /a "1";run 1s;cut S2;C2 set /a "2";run 100ms;C1 get /a;run 100ms)"
-                                      << QStringList{"S2 cut off", "getData /a", R"("1" (stale))"};
+                                      << QStringList{"S2 cut off", "getData(/a)", R"("1" (stale))"};
         QTest::newRow("a real client")
             << "on create /r lose reply;C201 opens S1 from \"127.0.0.1:1\" timeout 4000;run 1s;"
                "C201 sends 1 create /r ephemeral;run 9s"

@@ -54,6 +54,17 @@ bool wasJustRefused(const ViewInput& in, const ClientView& client) {
     return decision.rule == RuleId::ClientAheadRefused && decision.peer == ActorId(client.id);
 }
 
+/// A shortened name such as "lock #0" is no path to zkCli.
+bool worksInZkCli(std::string_view op, const std::string& path) {
+    return (op == "create" || op == "delete" || op == "sync") && !shortPathWord(path).contains(u' ');
+}
+
+QString spelledCall(std::string_view op, QStringList arguments, bool isCommand) {
+    arguments.removeAll(QString());
+    if (isCommand || arguments.isEmpty()) return (QStringList(QString::fromUtf8(op)) + arguments).join(u' ');
+    return QStringLiteral("%1(%2)").arg(QString::fromUtf8(op), arguments.join(QLatin1String(", ")));
+}
+
 }  // namespace
 
 LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
@@ -102,16 +113,19 @@ QString troubleOf(const ViewInput& in, const ClientView& client) {
 }
 
 QString callWords(std::string_view op, const std::string& path) {
-    return (QString::fromUtf8(op) + QLatin1Char(' ') + shortPathWord(path)).trimmed();
+    return spelledCall(op, {shortPathWord(path)}, worksInZkCli(op, path));
 }
 
 QString requestWords(const Request& request) {
     constexpr qsizetype kMostLetters = 10;
-    QStringList words{callWords(opName(opFamily(request.op())), request.path())};
-    if (!request.data().empty()) words << quotedData(request.data(), kMostLetters);
+    const std::string_view op = opName(opFamily(request.op()));
+    const QString data = request.data().empty() ? QString() : quotedData(request.data(), kMostLetters);
+    QStringList words;
     if (isEphemeral(request.mode())) words << ViewText::tr("ephemeral");
     if (expectedVersion(request) >= 0) words << ViewText::tr("if version %1").arg(expectedVersion(request));
     if (request.watch()) words << ViewText::tr("+ watch");
+    const bool isCommand = worksInZkCli(op, request.path()) && words.isEmpty();
+    words.prepend(spelledCall(op, {shortPathWord(request.path()), data}, isCommand));
     return words.join(QLatin1Char(' '));
 }
 

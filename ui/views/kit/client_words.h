@@ -17,9 +17,9 @@ struct LastCall {
 LastCall lastCallOf(const ViewInput& in, const ClientView& client);
 /// Describes what is wrong with the client. The text is empty if nothing is.
 QString troubleOf(const ViewInput& in, const ClientView& client);
-/// setData /a
+/// Returns `create /a` if that works in zkCli, and otherwise a call that nobody takes for a command: `setData(/a)`.
 QString callWords(std::string_view op, const std::string& path);
-/// Returns a short label, such as `setData /a "new"`.
+/// Returns a short label, such as `setData(/a, "new")`.
 QString requestWords(const Request& request);
 /// Whether the views show the client. They don't before it is first used, or after it has closed its session.
 bool isOnStage(const ClientView& client);

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
+#include "ui/views/kit/client_words.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
@@ -104,7 +105,7 @@ QString writeWord(const LogCell& entry) {
     if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");
     if (entry.op == OpCode::CloseSession) return ViewText::tr("close session");
     if (entry.op == OpCode::None || entry.op == OpCode::Error) return ViewText::tr("refused write");
-    return QString::fromStdString(std::string(opName(entry.op)) + (entry.path.empty() ? "" : " ") + entry.path);
+    return callWords(opName(entry.op), entry.path);
 }
 
 void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark, const char* term) {

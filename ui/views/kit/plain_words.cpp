@@ -50,7 +50,7 @@ QString carriedRequestWords(const ViewInput& in, const PacketView& packet) {
     const auto* call = cause ? std::get_if<ClientCall>(in.trace.command(*cause)) : nullptr;
     const std::string path = call ? call->request.path() : std::string(in.trace.text(made->text));
     if (call && !call->request.data().empty()) return holdingWord(path, call->request.data());
-    if (call && call->request.watch()) return ViewText::tr("watch %1", "a request").arg(shortPathWord(path));
+    if (call && call->request.watch()) return ViewText::tr("watches %1").arg(shortPathWord(path));
     return path.empty() ? QString() : shownCallWords(in, opName(opFamily(fields::Call{*made}.op())), path);
 }
 
@@ -100,11 +100,12 @@ QString shownCallWords(const ViewInput& in, std::string_view op, const std::stri
     if (in.shows(Detail::Calls)) return callWords(op, path);
     const QString name = shortPathWord(path);
     if (op.starts_with("create") && !path.empty()) return ViewText::tr("create %1").arg(name);
-    if (op == "setData") return ViewText::tr("set %1").arg(name);
+    if (op == "setData") return ViewText::tr("sets %1").arg(name);
     if (op == "delete") return ViewText::tr("delete %1").arg(name);
-    if (op == "getData") return ViewText::tr("read %1").arg(name);
-    if (op == "exists") return ViewText::tr("look for %1").arg(name);
-    if (op.starts_with("getChildren")) return ViewText::tr("list %1").arg(name);
+    if (op == "getData") return ViewText::tr("get %1").arg(name);
+    if (op == "closeSession") return ViewText::tr("close session");
+    if (op == "exists") return ViewText::tr("checks %1").arg(name);
+    if (op.starts_with("getChildren")) return ViewText::tr("lists %1").arg(name);
     return callWords(op, path);
 }
 

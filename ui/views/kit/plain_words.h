@@ -9,7 +9,7 @@ namespace zab {
 
 /// "LEADING", or "leader".
 QString shownStateWord(const ViewInput& in, const ServerView& server);
-/// "setData /a", or "set /a".
+/// "setData(/a)", or "sets /a".
 QString shownCallWords(const ViewInput& in, std::string_view op, const std::string& path);
 /// "NODEEXISTS", or "it already exists".
 QString shownErrorWord(const ViewInput& in, ErrorCode error);

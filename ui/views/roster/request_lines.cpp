@@ -102,6 +102,14 @@ QString actualVersionWords(const ViewInput& in, const ClientView& client, const 
     return client.answer.error == ErrorCode::Ok ? ViewText::tr("now version %1").arg(znode->version) : QString();
 }
 
+/// In English, the words are a command that works in zkCli.
+QString plainWriteWords(const Request& write) {
+    if (write.op() != OpCode::SetData && !isCreate(write.op())) return requestWords(write);
+    const QString quoted = quotedData(write.data(), 10);
+    const QString form = isCreate(write.op()) ? ViewText::tr("create %1 %2") : ViewText::tr("set %1 %2");
+    return form.arg(shortPathWord(write.path()), quoted.contains(u' ') ? quoted : quoted.chopped(1).mid(1));
+}
+
 /// Returns the width of the words, with a gap after each part.
 double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
     LastCall last = lastCallOf(in, client);
@@ -117,7 +125,7 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
     const Type mono{size, FontRole::MonoStrong};
     const double forCall = std::max(line.width() * 0.4, line.width() - canvas.widthOf(last.outcome, outcome) - 1);
     if (way.request && !in.shows(Detail::Calls) && !way.request->data().empty())
-        last.call += QStringLiteral(" = ") + quotedData(way.request->data(), 10).chopped(1).mid(1);
+        last.call = plainWriteWords(*way.request);
     else if (way.request && in.shows(Detail::Calls) && canvas.widthOf(requestWords(*way.request), mono) <= forCall)
         last.call = requestWords(*way.request);
     const double call = std::min(forCall, canvas.widthOf(last.call, mono) + 0.1);

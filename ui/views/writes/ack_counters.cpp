@@ -62,10 +62,8 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     }
     QString write, op;
     if (entry && !in.isPlain()) {
-        LogCell shortened = *entry;
-        shortened.path = shortPathWord(entry->path).toStdString();
-        write = writeWord(shortened).replace(QLatin1String("setData"), QLatin1String("set"));
-        op = entry->path.empty() ? QString() : write.section(QLatin1Char(' '), 0, 0);
+        write = writeWord(*entry).replace(QLatin1String("setData"), QLatin1String("set"));
+        op = entry->path.empty() ? QString() : write.section(u' ', 0, 0).section(u'(', 0, 0);
         if (entry->op == OpCode::CreateSession) op = ViewText::tr("session");
     }
     const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };

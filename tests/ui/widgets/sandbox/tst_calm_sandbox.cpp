@@ -228,7 +228,7 @@ private slots:
         chooseTarget("Delete only if");
         m_window->findChildren<QSpinBox*>("request.version").last()->stepDown();
         click("request.send");
-        QCOMPARE(answerOf(1), "delete /a if version 1\nBADVERSION · version was 2");
+        QCOMPARE(answerOf(1), "delete(/a) if version 1\nBADVERSION · version was 2");
     }
 
     void editingInTheTreeLeavesAutoOn() {
