@@ -7,6 +7,7 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/inspect/lesson_terminal.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/caption_label.h"
 #include "ui/widgets/questions/option_row.h"
@@ -34,6 +35,13 @@ CaptionLabel* classLabel(const char* name, QWidget& window) {
 void placeInClass(QWidget& part, const QRect& rect) {
     part.setGeometry(rect);
     part.setVisible(!rect.isEmpty());
+}
+
+/// Returns nullptr if there is nothing below the picture.
+QWidget* panelBelowPicture(const Shell& shell) {
+    if (!shell.mode.layout().bottomDrawer.empty()) return &shell.frame.bottomPanels();
+    auto& terminal = shell.part<LessonTerminal>();
+    return terminal.isHidden() ? nullptr : &terminal;
 }
 
 }  // namespace
@@ -150,7 +158,7 @@ void ClassWindow::refresh() {
     m_side->setGeometry(layout.side);
     m_side->setSource(layout.side.isEmpty() ? nullptr : &m_shell.frame.sidePanels());
     m_bottom->setGeometry(layout.bottom);
-    m_bottom->setSource(layout.bottom.isEmpty() ? nullptr : &m_shell.frame.bottomPanels());
+    m_bottom->setSource(layout.bottom.isEmpty() ? nullptr : panelBelowPicture(m_shell));
 }
 
 void ClassWindow::holdPicture() {
@@ -207,6 +215,7 @@ ClassParts ClassWindow::parts() const {
     const auto hasText = [](const OptionTile* tile) { return !tile->face().text.isEmpty(); };
     const bool compares = m_shell.progress().comparison.has_value();
     const int goalHeight = heightOf(m_goalBar.wordsForClass(), FontRole::Strong, width - em);
+    const QWidget* below = panelBelowPicture(m_shell);
     return {.window = size(),
             .textPixels = em,
             .keepsRoomForQuestion = m_shell.mode.state().followsLesson && !compares,
@@ -217,7 +226,7 @@ ClassParts ClassWindow::parts() const {
             .messageHeight = heightOf(message(), FontRole::Strong, width - em),
             .captionHeight = heightOf(m_captions.forClass().caption, FontRole::Title, classCaptionWidth(size(), em)),
             .sideWidth = main.sideDrawer.empty() ? 0 : enlarged(m_shell.frame.sidePanels().width()),
-            .bottomHeight = main.bottomDrawer.empty() ? 0 : enlarged(m_shell.frame.bottomPanels().height())};
+            .bottomHeight = below ? enlarged(below->height()) : 0};
 }
 
 void ClassWindow::showWords(const ClassLayout& layout) {

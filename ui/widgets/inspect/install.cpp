@@ -4,6 +4,7 @@
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/inspect/event_panel.h"
+#include "ui/widgets/inspect/lesson_terminal.h"
 #include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/inspect/property_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
@@ -126,6 +127,7 @@ void installInspect(Shell& shell) {
     const Workbench& bench = shell.bench;
     addDetails(shell);
     closeDetailsWithTheirSubject(shell);
+    new LessonTerminal(shell);
     auto* tree = withDetails(shell, new TreePanel(bench));
     shell.addPanel({.id = "znodes", .title = QT_TRANSLATE_NOOP("Shell", "Znodes"), .rank = 6, .widget = tree});
     shell.addPanel({.id = "event",

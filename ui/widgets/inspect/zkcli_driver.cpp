@@ -79,12 +79,12 @@ ConnectClient ZkCliDriver::chooseClient(const zkcli::Invocation& invocation) {
     return std::get<ConnectClient>(plan.preparation.front().front());
 }
 
-void ZkCliDriver::start(const zkcli::Invocation& invocation, bool hurries) {
+void ZkCliDriver::start(const zkcli::Invocation& invocation, bool hurries, ClientId client) {
     const ClusterView& view = *m_bench.feed.view();
-    const ConnectClient who = chooseClient(invocation);
+    const ConnectClient who = client ? ConnectClient{client, {}, {}} : chooseClient(invocation);
     emit started(who.client, QString::fromStdString(invocation.text));
     // Play pauses after any request, unless there is more to watch.
-    const auto isActive = [](const ClientView& client) { return client.loading || isRealClient(client.id); };
+    const auto isActive = [](const ClientView& one) { return one.loading || isRealClient(one.id); };
     m_resumesPlay =
         m_bench.feed.progress().playing && (view.traffic.isOn || std::ranges::any_of(view.clients, isActive));
     m_hurries = hurries || invocation.isRecursive;

@@ -16,8 +16,8 @@ class ZkCliDriver : public QObject {
 public:
     explicit ZkCliDriver(const Workbench& bench);
 
-    /// The feed must be up to date, and no other command may be running.
-    void start(const zkcli::Invocation& invocation, bool hurries);
+    /// The feed must be up to date, and no other command may be running. Without a client, it chooses one.
+    void start(const zkcli::Invocation& invocation, bool hurries, ClientId client = {});
     /// Plays the rest of the command fast, because other lines are waiting.
     void hurry();
     bool isBusy() const { return m_state != State::Idle; }
