@@ -69,6 +69,13 @@ private slots:
         QVERIFY(pdf.startsWith("%PDF") && pdf.contains("/Font") && !pdf.contains("/Subtype /Image"));
     }
 
+    void aTypedLessonShowsWhatZkCliPrinted() {
+        const QString story = ZAB_SOURCE_DIR "/resources/lessons/story-registry.lab";
+        const QStringList texts = textsOfSvg(exported(story, "svg", {"--at", "text3", "--at", "text11"}));
+        for (const char* line : {"C1> create /shops", "Created /shops", "dataVersion = 0"})
+            QVERIFY2(texts.contains(line), line);
+    }
+
     void theSequenceViewHasATitleAndAKey() {
         const QString file = fileWith(m_folder, "servers 3\nstart all\nrun 1s\ncrash S3\nrun 3s\n", "crash.lab");
         const QString texts = textsOfSvg(exported(file, "svg", {"--view", "sequence"})).join(u'|');

@@ -10,6 +10,7 @@
 #include "ui/views/sequence/sequence_strokes.h"
 #include "ui/views/timeline/timeline_scene.h"
 #include "ui/views/views.h"
+#include "ui/words/details/terminal_words.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
@@ -56,20 +57,36 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     return options;
 }
 
+/// The captions of a typed lesson speak of what zkCli has printed.
+Picture terminalPicture(const Batch& still, const Look& look, double width) {
+    constexpr int kRows = 3, kLettersAcross = 72, kSmallest = 11;
+    const auto lines = terminalLines(zkcli::lastTranscript(still.trace, *still.view), sentenceOf(still));
+    WordBand band(look, width, std::max(qRound(width / kLettersAcross), kSmallest));
+    for (const TerminalLine& line : lines.mid(firstShownLine(lines, kRows), kRows))
+        band.write(line.text, line.kind == TerminalLine::Kind::Named ? FontRole::MonoStrong : FontRole::Mono,
+                   line.kind == TerminalLine::Kind::Command ? Ink::Accent : Ink::Text, kRows);
+    return band.take(kRows);
+}
+
 Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF size) {
     StageOptions options = optionsOfStill(still, look);
     if (kind == ViewKind::Sequence) options.selected = {};
     const auto viewOf = [&](QSizeF room) {
         return pictureOf(buildView(kind, *still.view, still.trace, options, look.onScreen(), room), look.theme);
     };
-    if (kind != ViewKind::Sequence || !canShow(kind, still.view->source)) return viewOf(size);
+    const auto viewAbove = [&](const Picture& footer) {
+        if (footer.size.height() > size.height() / 3) return viewOf(size);
+        Picture picture = viewOf(size - QSizeF(0, footer.size.height()));
+        picture.addBelow(footer);
+        return picture;
+    };
     // The reader of a file cannot open the legend.
-    const Picture key =
-        pictureOf(sequenceKeyOf({*still.view, still.trace, options}, look.onScreen(), size), look.theme);
-    if (key.size.height() > size.height() / 3) return viewOf(size);
-    Picture picture = viewOf(size - QSizeF(0, key.size.height()));
-    picture.addBelow(key);
-    return picture;
+    if (kind == ViewKind::Sequence && canShow(kind, still.view->source))
+        return viewAbove(
+            pictureOf(sequenceKeyOf({*still.view, still.trace, options}, look.onScreen(), size), look.theme));
+    if (zkcli::invitesTyping(*still.progress.branch.script))
+        return viewAbove(terminalPicture(still, look, size.width()));
+    return viewOf(size);
 }
 
 /// A slide stands alone, so it has neither the caption of a single step nor advice on what to press. An experiment
