@@ -34,6 +34,13 @@ class TestImprovisedViews : public ViewFixture {
         return thing ? textOf(*thing) : QString();
     }
 
+    /// A legend has these words too, but it has no key.
+    static bool marksUncommitted(const StageScene& scene) {
+        return std::ranges::any_of(scene.things, [](const ShapeGroup& thing) {
+            return !thing.key.isEmpty() && textOf(thing).contains("not committed");
+        });
+    }
+
 private slots:
     void aLateAckIsAHollowCheck() {
         const StageScene scene = writes("crash S4\nfsync S3 50ms\nC1 set /a \"2\"\nrun 1s\n");
@@ -48,10 +55,10 @@ private slots:
 
     void anUncommittedValueSaysSo() {
         for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree}) {
-            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted))).contains("not committed"));
-            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted), kBesideDrawer)).contains("not committed"));
-            QVERIFY(!textOf(sceneOf(kind, after(m_uncommitted + "start S2\nrun 10s\n"))).contains("not committed"));
-            QVERIFY(!textOf(sceneOf(kind, after("crash S2 S3 S4\nrun 12s\n"))).contains("not committed"));
+            QVERIFY(marksUncommitted(sceneOf(kind, after(m_uncommitted))));
+            QVERIFY(marksUncommitted(sceneOf(kind, after(m_uncommitted), kBesideDrawer)));
+            QVERIFY(!marksUncommitted(sceneOf(kind, after(m_uncommitted + "start S2\nrun 10s\n"))));
+            QVERIFY(!marksUncommitted(sceneOf(kind, after("crash S2 S3 S4\nrun 12s\n"))));
             expectLegible(kind, {after(m_uncommitted)});
         }
     }
