@@ -162,6 +162,14 @@ private slots:
         QVERIFY2(drawn.isEmpty(), qPrintable(drawn.values().join('\n')));
     }
 
+    void anInvitedCutShowsItsScissors() {
+        tests::Moment moment = servingAfter(3, "", "logs");
+        moment.options.powerButtons = true;
+        QVERIFY(thingsOf(sceneOf(ViewKind::Writes, moment), HitKind::Scissors).empty());
+        moment.options.invited = std::make_shared<const Command>(CutLink{ServerId{2}, ServerId{3}});
+        QVERIFY(sceneOf(ViewKind::Writes, moment).find({HitKind::Scissors, ServerId{2}, ServerId{3}}));
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

@@ -248,7 +248,9 @@ void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPo
     const bool isCut = link.cutAB || link.cutBA;
     const HitTarget target{HitKind::Scissors, link.a, link.b}, &hovered = in.options.hovered;
     const bool isPointedAt = hovered == target || hovered == HitTarget{HitKind::Link, link.a, link.b};
-    if (!isCut && !(in.options.powerButtons && isPointedAt)) return;
+    const auto* invited = std::get_if<CutLink>(in.options.invited.get());
+    const bool isInvited = invited && (*invited == CutLink{link.a, link.b} || *invited == CutLink{link.b, link.a});
+    if (!isCut && !(in.options.powerButtons && (isPointedAt || isInvited))) return;
     canvas.begin(keyOf("scissors", link.a.value, link.b.value), target,
                  {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
     canvas.describe(
