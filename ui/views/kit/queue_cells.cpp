@@ -55,8 +55,10 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
         const bool isPhrase = in.isPlain() && (!in.shows(Detail::Packets) || packet->type == MessageType::Request);
         plan.cells.push_back(queueCellWords(canvas, shownPacketWords(in, *packet), room.height(), isPhrase));
     }
-    // A lesson speaks of each message in its queue, so there all of them count.
-    const std::size_t wanted = in.isPlain() ? messages.size() : std::min(messages.size(), kLeastForOrder);
+    // A lesson speaks of each message in its queue, so there all of them count, except for pings at its end.
+    std::size_t spokenOf = messages.size();
+    while (spokenOf > 1 && isPing(*messages[spokenOf - 1])) --spokenOf;
+    const std::size_t wanted = in.isPlain() ? spokenOf : std::min(messages.size(), kLeastForOrder);
     const bool mayShorten = canvas.isNarrow() || in.isPlain();
     if (messages.size() < 2 || !mayShorten || widthOf(std::span(plan.cells).first(wanted)) <= room.width()) return plan;
     for (std::size_t i = 0; i < messages.size(); ++i) {
@@ -81,7 +83,7 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
     beginMessage(canvas, in, packet, cell);
     joinQueue(canvas, packet, lane, isOneRow);
     if (isFocusedMessage(in, packet)) canvas.focus();
-    canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.isWire ? cell.height() / 2 : 0.35);
+    canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.isWire ? std::min(0.9, cell.height() / 2) : 0.35);
     if (words.second.isEmpty()) {
         canvas.text(cell, {words.first, words.first.section(QLatin1Char(' '), 0, 0), {}}, kQueueCellName);
         return;
