@@ -21,7 +21,9 @@ QRectF joinCellOf(const QRectF& line, int column) {
     return {line.left() + first + pitch * (column - 1), line.top(), pitch - 0.3, line.height()};
 }
 
-JoinStep countOfBarrier(const ServerIds& passed, const ServerView& leader) {
+JoinStep countOfBarrier(const ViewInput& in, const ServerIds& passed, const ServerView& leader) {
+    // A newcomer would take this count for one of votes.
+    if (showsTextbookPhases(in)) return {JoinStep::State::Happening, ViewText::tr("waiting")};
     return {JoinStep::State::Happening, ViewText::tr("has %1, needs %2").arg(passed.size()).arg(leader.needed),
             QStringLiteral("%1/%2").arg(passed.size()).arg(leader.voters)};
 }
@@ -35,7 +37,7 @@ JoinStep epochStepOf(const ViewInput& in, const ServerView& server, const Server
     if (server.serving) return server.known.hasEpoch ? epoch(Done, server.currentEpoch) : JoinStep{Done};
     if (!leader || in.cluster.isReal()) return {};
     if (!leader->serving && !isQuorumFor(in.cluster, *leader, leader->epochReported))
-        return leader == &server ? countOfBarrier(leader->epochReported, *leader) : JoinStep();
+        return leader == &server ? countOfBarrier(in, leader->epochReported, *leader) : JoinStep();
     const Epoch picked = leader->serving ? leader->currentEpoch : leader->epochCandidate;
     if (server.acceptedEpoch == picked && (leader != &server || leader->phase != Phase::Discovery))
         return epoch(Done, picked);
@@ -48,10 +50,11 @@ JoinStep syncStepOf(const ViewInput& in, const ServerView& server, const ServerV
     const SyncMode mode = server.serving ? server.sync : server.planned;
     const QString name = mode == SyncMode::None ? QString() : QString::fromUtf8(syncName(mode));
     const bool hasAcked = leader && leader != &server && std::ranges::count(leader->newLeaderAcked, server.id) > 0;
-    if (server.serving || hasAcked) return {Done, name.isEmpty() ? ViewText::tr("in sync") : name};
+    const QString done = showsTextbookPhases(in) ? ViewText::tr("done") : ViewText::tr("in sync");
+    if (server.serving || hasAcked) return {Done, name.isEmpty() ? done : name};
     if (in.cluster.isReal()) return {};
     if (leader == &server && server.phase == Phase::Synchronization)
-        return countOfBarrier(server.newLeaderAcked, server);
+        return countOfBarrier(in, server.newLeaderAcked, server);
     return name.isEmpty() ? JoinStep() : JoinStep{Happening, ViewText::tr("gets %1").arg(name), name};
 }
 
@@ -75,14 +78,16 @@ void drawJoinStep(Canvas& canvas, const JoinStep& step, const QRectF& cell) {
 
 }  // namespace
 
-void drawJoinHeads(Canvas& canvas, const QRectF& line) {
+void drawJoinHeads(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const Type type = softType(canvas, TextSize::Small, Qt::AlignHCenter);
     canvas.begin({});
     canvas.text(joinCellOf(line, 0), {ViewText::tr("Its leader"), ViewText::tr("Leader"), {}}, softType(canvas));
-    canvas.text(joinCellOf(line, 1).adjusted(-0.4, 0, 0.2, 0), {ViewText::tr("New epoch"), QStringLiteral("epoch"), {}},
-                type);
+    const bool namesPhases = showsTextbookPhases(in);
+    const QString first = namesPhases ? ViewText::tr("Discovery") : ViewText::tr("New epoch");
+    const QString last = namesPhases ? ViewText::tr("Broadcast") : ViewText::tr("Serve");
+    canvas.text(joinCellOf(line, 1).adjusted(-0.4, 0, 0.2, 0), {first, QStringLiteral("epoch"), {}}, type);
     canvas.text(joinCellOf(line, 2), {ViewText::tr("Synchronize"), ViewText::tr("Sync"), {}}, type);
-    canvas.text(joinCellOf(line, 3).adjusted(-0.2, 0, 0.3, 0), {ViewText::tr("Serve"), {}}, type);
+    canvas.text(joinCellOf(line, 3).adjusted(-0.2, 0, 0.3, 0), {last, ViewText::tr("Serve"), {}}, type);
 }
 
 void drawJoinSteps(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& lane) {
