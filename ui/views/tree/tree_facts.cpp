@@ -20,6 +20,13 @@ bool hasNotificationInside(const ClientView& client) {
     return (client.calling && isNotification(client.callback)) || std::ranges::any_of(client.waiting, isNotification);
 }
 
+/// A lesson's znode means nothing to a newcomer before somebody has written it.
+bool isInAnyTreeOrLog(const ClusterView& cluster, const std::string& path) {
+    return std::ranges::any_of(cluster.servers, [&path](const ServerView& server) {
+        return server.tree.find(path) || std::ranges::count(server.log, path, &LogCell::path) > 0;
+    });
+}
+
 /// Adds at most `most` new paths from one source, so that no source crowds out the others.
 class ActivePathList {
 public:
@@ -75,7 +82,7 @@ std::vector<std::string> activePaths(const ViewInput& in, const ServerView& show
         if (!packet.watchPath.empty()) list.add(packet.watchPath);
     list.allow(4);
     for (const std::string& path : in.options.paths)
-        if (!isLeftOver(in, path)) list.add(path);
+        if (!isLeftOver(in, path) && (!in.isPlain() || isInAnyTreeOrLog(in.cluster, path))) list.add(path);
     for (const std::string& path : in.cluster.experiment.participants.paths)
         if (in.hasEarlierExperiments && shown.tree.find(path)) list.add(path);
     list.allow(3);
