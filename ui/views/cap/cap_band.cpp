@@ -154,7 +154,7 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
         const auto drawService = [&](const QRectF& room) {
             forCountdown = room;
             if (room.height() < 1 || shown[i]->life != ServerLife::Up || shownCountdown(in, shown[i]->id)) return;
-            if (room.height() >= 1.2 && ofZooKeeper.disagree() &&
+            if (room.height() >= 1.2 && (ofZooKeeper.disagree() || isSmallCapLesson(in)) &&
                 ofZooKeeper.draw(canvas, shown[i]->id, lineOf(room, 0, std::min(1.4, room.height()))))
                 return;
             canvas.text(lineOf(room, 0, 1.1),
