@@ -2,6 +2,7 @@
 // The views with less in them: what a lesson's details leave out, and what a standalone server does not have.
 #include "engine/script/player/caption_numbers.h"
 #include "engine/script/zkcli/typing.h"
+#include "engine/simulator/lab/detail.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/features/course/curriculum.h"
 
@@ -168,6 +169,49 @@ private slots:
         QVERIFY(thingsOf(sceneOf(ViewKind::Writes, moment), HitKind::Scissors).empty());
         moment.options.invited = std::make_shared<const Command>(CutLink{ServerId{2}, ServerId{3}});
         QVERIFY(sceneOf(ViewKind::Writes, moment).find({HitKind::Scissors, ServerId{2}, ServerId{3}}));
+    }
+
+    void theTreeLacksAFollowedZnodeUntilItIsWritten() {
+        tests::Moment expired = captionsOf(courseLessons().at(12)).back();
+        expired.options.paths = {"/here", "/later"};
+        const QString text = textOf(sceneOf(ViewKind::Tree, expired));
+        QVERIFY2(text.contains("here does not exist") && !text.contains("later"), qPrintable(text));
+    }
+
+    void aClientsCardStaysInsideThePictureOnAPhone() {
+        for (tests::Moment& moment : captionsOf(courseLessons().at(14))) {
+            moment.options.opened = {ClientId{1}};
+            moment.options.badge.hasRow = false;
+            const StageScene scene = sceneOf(ViewKind::Tree, moment, kPhoneSize);
+            const ShapeGroup* card = scene.find({.kind = HitKind::Client, .client = ClientId{1}});
+            QVERIFY2(card && card->bounds.bottom() <= kPhoneSize.height(), qPrintable(moment.name));
+        }
+    }
+
+    void threadsComeWithoutTheLibrarysInternals() {
+        const QRegularExpression internals(QStringLiteral("None|null|ZKWatchManager|session"));
+        for (tests::Moment& moment : captionsOf(courseLessons().at(14))) {
+            moment.options.opened = {ClientId{1}};
+            const QString text = textOf(sceneOf(ViewKind::Tree, moment));
+            QVERIFY2(text.contains("Main thread") && text.contains("Default watcher"), qPrintable(text));
+            QVERIFY2(!text.contains(internals), qPrintable(text));
+        }
+    }
+
+    void aTokenWaitsForItsDetail() {
+        tests::Moments captions = captionsOf(courseLessons().at(16));
+        const QString problem = textOf(sceneOf(ViewKind::Locks, captions.at(2)));
+        QVERIFY2(problem.contains("thinks it's the holder") && !problem.contains("token"), qPrintable(problem));
+        QVERIFY(textOf(sceneOf(ViewKind::Locks, captions.at(3))).contains("highest token seen: 1.7"));
+        captions.at(2).options.details = {};
+        const QString full = textOf(sceneOf(ViewKind::Locks, captions.at(2)));
+        QVERIFY2(full.contains("token 1.6") && !full.contains("epoch:counter"), qPrintable(full));
+    }
+
+    void anElectedClientHasNeitherCrownNorLatch() {
+        const StageScene scene = sceneOf(ViewKind::Locks, captionsOf(courseLessons().at(15)).back());
+        QVERIFY2(textOf(scene).contains("LEADS") && !textOf(scene).contains("latch"), qPrintable(textOf(scene)));
+        QCOMPARE(std::ranges::count(tests::shapesOf(scene), QStringLiteral("crown"), &Shape::text), 1);
     }
 
     void aStandaloneServerIsNoLeaderInAnyView() {
