@@ -214,6 +214,21 @@ private slots:
         QCOMPARE(std::ranges::count(tests::shapesOf(scene), QStringLiteral("crown"), &Shape::text), 1);
     }
 
+    void theCapViewAddsEurekaAndThenTheTrade() {
+        tests::Moments captions = captionsOf(*secondHour().stops().back());
+        const QRegularExpression ofExperts(QStringLiteral("lease|self-preservation"));
+        for (const tests::Moment& moment : captions) {
+            const QString text = textOf(sceneOf(ViewKind::Cap, moment));
+            QCOMPARE(text.contains("Eureka"), moment.options.details.has(Detail::Eureka));
+            QCOMPARE(text.contains("gives up"), moment.options.details.has(Detail::Scores));
+            QVERIFY2(!text.contains(ofExperts), qPrintable(text));
+        }
+        captions.back().options.details = {};
+        const StageScene full = sceneOf(ViewKind::Cap, captions.back());
+        for (const char* term : {"eureka", "lease", "preservation", "tolerance"})
+            QVERIFY2(full.find({.kind = HitKind::Term, .path = term}), term);
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");
