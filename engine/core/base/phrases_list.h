@@ -375,7 +375,7 @@ ZAB_PHRASE(answersNotSought, 0, QT_TRANSLATE_NOOP("Engine", "ZabLab stopped comp
 ZAB_PHRASE(whereItIsRight, 1, QT_TRANSLATE_NOOP("Engine", "When “%1” is correct"))
 
 // --- What zab check finds in the texts of a lesson (engine/teaching/questions) ---------------------------------------------------
-ZAB_PHRASE(inviteNeedsClick, 0, QT_TRANSLATE_NOOP("Engine", "'invite' must come right before a line that a click can do: crash or start one server, crash a client, or cut or heal a link"))
+ZAB_PHRASE(inviteNeedsClick, 0, QT_TRANSLATE_NOOP("Engine", "'invite' must come right before a line that a student can click or type: a crash, start, cut, partition or heal, or a client's basic request"))
 ZAB_PHRASE(captionNeedsDetail, 2, QT_TRANSLATE_NOOP("Engine", "The text says “%1”, but the picture leaves that out. Add the line 'details %2' before it."))
 ZAB_PHRASE(claimIsFalse, 2, QT_TRANSLATE_NOOP("Engine", "The caption says “%1”, but %2."))
 ZAB_PHRASE(neverInRun, 1, QT_TRANSLATE_NOOP("Engine", "%1 never appears in the run"))
