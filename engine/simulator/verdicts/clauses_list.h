@@ -218,7 +218,7 @@ ZAB_CLAUSE(CutOffReadOnly, (Servers, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 ca
 ZAB_CLAUSE(QuorumFsync, (Servers, Setting, Setting), QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 now takes %2, and the fastest quorum of disks needs %3."))
 ZAB_CLAUSE(ClockIsNormal, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1's clock runs at the normal speed."))
 ZAB_CLAUSE(OldExpired, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1's old session expired without any ephemeral znodes."))
-ZAB_CLAUSE(OldExpiredWithZnode, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's old session expired, so %2 was deleted."))
+ZAB_CLAUSE(OldExpiredWithZnode, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's old session expired, so the %2 that it had created was deleted."))
 ZAB_CLAUSE(OldExpiredWithChild, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's old session expired, so its znode under %2 was deleted."))
 ZAB_CLAUSE(OldExpiredWithMany, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1's old session expired, so its %2 ephemeral znodes were deleted."))
 ZAB_CLAUSE(OldSessionGone, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's old session has ended."))

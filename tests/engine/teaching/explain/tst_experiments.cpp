@@ -38,7 +38,7 @@ class TestExperiments : public QObject {
         add("C1 create /e ephemeral~crash all; C1 crash; run 60s; start all; run 20s",
             "C1's session expired, so /e was deleted.", "NoPromiseOfTimelyExpiry");
         add("C1 create /e ephemeral~C1 crash~C1 connect; run 20s",
-            "C1's old session expired, so /e was deleted. C1 is connected again, with a new session.",
+            "C1's old session expired, so the /e that it had created was deleted. C1 is connected again, with a new session.",
             "PromisesEphemerals");
         add("C1 create /e ephemeral~cut C1~heal all; run 9s", "C1 kept its session *. /e is still there",
             "PromisesEphemerals");
