@@ -281,6 +281,10 @@
         <source>%1 s</source>
         <translation>%1 s</translation>
     </message>
+    <message>
+        <source>no working leader for %1</source>
+        <translation>没有可用的 leader，持续 %1</translation>
+    </message>
 </context>
 <context>
     <name>Command</name>
@@ -1491,6 +1495,26 @@
     <message>
         <source>A write commits once a quorum confirms it is on disk. The leader&apos;s disk counts too.</source>
         <translation>过半服务器确认写入已存到磁盘后，写入才会提交。leader 的磁盘也算在内。</translation>
+    </message>
+    <message>
+        <source>ZAB broadcasts writes while it has a leader, and recovers with DIFF, TRUNC, or SNAP.</source>
+        <translation>ZAB 在有 leader 时广播写入，崩溃恢复时用 DIFF、TRUNC 或 SNAP 同步。</translation>
+    </message>
+    <message>
+        <source>Each server adopts the best vote of its round, and waits for a quorum in its ballot box.</source>
+        <translation>每台服务器改投本轮最好的选票，直到自己的票箱里有过半选票一致。</translation>
+    </message>
+    <message>
+        <source>Providers create ephemeral znodes in a registry, and consumers list and watch them.</source>
+        <translation>服务提供者在注册中心创建临时节点，消费者列出并监听它们。</translation>
+    </message>
+    <message>
+        <source>When cut off, ZooKeeper stops replying (CP), while Eureka risks an old list (AP).</source>
+        <translation>被隔开时，ZooKeeper 停止应答（CP），Eureka 则宁可给出旧列表（AP）。</translation>
+    </message>
+    <message>
+        <source>The second hour: from ZAB to CAP</source>
+        <translation>第二个小时：从 ZAB 到 CAP</translation>
     </message>
 </context>
 <context>
@@ -4813,10 +4837,6 @@
         <translation>%1 只有 %2 的地址，所以不会改连其他服务器。</translation>
     </message>
     <message>
-        <source>&apos;invite&apos; must come right before a line that a click can do: crash or start one server, crash a client, or cut or heal a link</source>
-        <translation>“invite”后面必须紧跟一行能用单击完成的操作：让一台服务器崩溃或启动，让客户端崩溃，或者切断、恢复一条链路</translation>
-    </message>
-    <message>
         <source>The text says “%1”, but the picture leaves that out. Add the line &apos;details %2&apos; before it.</source>
         <translation>文字提到了“%1”，但画面省略了这项细节。请在它前面加上一行“details %2”。</translation>
     </message>
@@ -4835,6 +4855,10 @@
     <message>
         <source>This run adds a server to the ensemble, so you cannot change the number of voters.</source>
         <translation>这次运行向集群添加了服务器，所以不能更改投票者的数量。</translation>
+    </message>
+    <message>
+        <source>&apos;invite&apos; must come right before a line that a student can click or type: a crash, start, cut, partition or heal, or a client&apos;s basic request</source>
+        <translation>“invite”后面必须紧跟一行学生能单击或输入的操作：崩溃、启动、切断、分区、恢复，或客户端的基本请求</translation>
     </message>
 </context>
 <context>
@@ -5771,7 +5795,7 @@
     </message>
     <message>
         <source>The servers that together provide one ZooKeeper service. Each has a copy of the znodes.</source>
-        <translation>共同提供一个 ZooKeeper 服务的一组服务器。每台都保存一份 znode。</translation>
+        <translation>共同提供一个 ZooKeeper 服务的一组服务器。每台都保存全部 znode 的副本。</translation>
     </message>
     <message>
         <source>leader</source>
@@ -5843,7 +5867,7 @@
     </message>
     <message>
         <source>tree</source>
-        <translation>树</translation>
+        <translation>数据树</translation>
     </message>
     <message>
         <source>All the znodes that a server has, arranged like files in folders. Clients read from it.</source>
@@ -5870,10 +5894,6 @@
         <translation>zxid</translation>
     </message>
     <message>
-        <source>The number of a write, shown as epoch.counter. A later write has a higher zxid.</source>
-        <translation>写入的编号，显示为“epoch.计数器”。越晚的写入，zxid 越大。</translation>
-    </message>
-    <message>
         <source>epoch</source>
         <translation>epoch</translation>
     </message>
@@ -5883,7 +5903,7 @@
     </message>
     <message>
         <source>stale read</source>
-        <translation>过时的读取</translation>
+        <translation>读到旧值</translation>
     </message>
     <message>
         <source>A read that returns an old value, because its server has not applied the newest write yet.</source>
@@ -5926,16 +5946,452 @@
         <translation>选举轮次</translation>
     </message>
     <message>
-        <source>The number that groups the votes of one election, so that older votes are ignored.</source>
-        <translation>把同一次选举的选票归为一组的编号，更早的选票会被忽略。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
         <source>The leader makes a write final, once a quorum has confirmed that it is on disk.</source>
         <translation>过半服务器确认写入已存到磁盘后，leader 让它正式生效。</translation>
+    </message>
+    <message>
+        <source>coordination service</source>
+        <translation>协调服务</translation>
+    </message>
+    <message>
+        <source>A service that helps programs on different computers agree.</source>
+        <translation>帮助不同计算机上的程序达成一致的服务。</translation>
+    </message>
+    <message>
+        <source>replica</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>One server&apos;s copy of all the znodes.</source>
+        <translation>一台服务器上保存的全部 znode。</translation>
+    </message>
+    <message>
+        <source>The transaction id: the number of a write, shown as epoch.counter. A later write has a higher one.</source>
+        <translation>事务 ID：一次写入的编号，显示为 epoch.计数器。写入越晚，zxid 越大。</translation>
+    </message>
+    <message>
+        <source>transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>A write that the leader has given a zxid. Each entry of a log is one.</source>
+        <translation>已由 leader 分配了 zxid 的写入。日志中的每个条目就是一个事务。</translation>
+    </message>
+    <message>
+        <source>ZAB</source>
+        <translation>ZAB</translation>
+    </message>
+    <message>
+        <source>ZooKeeper Atomic Broadcast: the protocol that makes all servers apply the same writes in the same order.</source>
+        <translation>ZooKeeper 原子广播协议：它让所有服务器按相同的顺序应用相同的写入。</translation>
+    </message>
+    <message>
+        <source>broadcast</source>
+        <translation>消息广播</translation>
+    </message>
+    <message>
+        <source>ZAB&apos;s mode while it has a leader: propose a write, collect ACKs, and commit.</source>
+        <translation>有 leader 时 ZAB 的工作模式：发出提议，收集 ACK，然后提交。</translation>
+    </message>
+    <message>
+        <source>primary-backup</source>
+        <translation>主备模式</translation>
+    </message>
+    <message>
+        <source>A design in which one server decides every change, and the others copy it.</source>
+        <translation>由一台服务器决定所有修改、其余服务器照着复制的架构。</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>A small, regular message, also called a ping, that shows that its sender is still there.</source>
+        <translation>定期发送的小消息，也叫 ping，表明发送方还在。</translation>
+    </message>
+    <message>
+        <source>crash recovery</source>
+        <translation>崩溃恢复</translation>
+    </message>
+    <message>
+        <source>ZAB&apos;s mode after it loses its leader: elect one, and bring a quorum in line with its log.</source>
+        <translation>失去 leader 后 ZAB 的工作模式：选出新 leader，并让过半服务器与它的日志一致。</translation>
+    </message>
+    <message>
+        <source>synchronization</source>
+        <translation>数据同步</translation>
+    </message>
+    <message>
+        <source>How a leader makes a joining server&apos;s history match its own.</source>
+        <translation>leader 让加入的服务器与自己的历史一致的过程。</translation>
+    </message>
+    <message>
+        <source>DIFF</source>
+        <translation>DIFF</translation>
+    </message>
+    <message>
+        <source>The leader sends a joining server only the writes that it missed.</source>
+        <translation>差异同步：leader 只把加入的服务器缺少的写入发给它。</translation>
+    </message>
+    <message>
+        <source>TRUNC</source>
+        <translation>TRUNC</translation>
+    </message>
+    <message>
+        <source>The leader tells a joining server to cut uncommitted writes off the end of its log.</source>
+        <translation>回滚同步：leader 让加入的服务器截掉日志末尾未提交的写入。</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>A copy of a server&apos;s whole tree.</source>
+        <translation>一台服务器整棵数据树的拷贝。</translation>
+    </message>
+    <message>
+        <source>SNAP</source>
+        <translation>SNAP</translation>
+    </message>
+    <message>
+        <source>The leader sends a joining server a snapshot, which replaces that server&apos;s tree.</source>
+        <translation>全量同步：leader 把快照发给加入的服务器，替换它的数据树。</translation>
+    </message>
+    <message>
+        <source>LOOKING</source>
+        <translation>LOOKING</translation>
+    </message>
+    <message>
+        <source>The state of a server that has no leader, and is looking for one.</source>
+        <translation>服务器没有 leader、正在寻找 leader 时的状态。</translation>
+    </message>
+    <message>
+        <source>ballot box</source>
+        <translation>票箱</translation>
+    </message>
+    <message>
+        <source>One server&apos;s record of the latest vote that it has from each server.</source>
+        <translation>一台服务器自己的记录，保存每台服务器最新的选票。</translation>
+    </message>
+    <message>
+        <source>LEADING</source>
+        <translation>LEADING</translation>
+    </message>
+    <message>
+        <source>The state of a server that has won an election.</source>
+        <translation>服务器赢得选举后的状态。</translation>
+    </message>
+    <message>
+        <source>FOLLOWING</source>
+        <translation>FOLLOWING</translation>
+    </message>
+    <message>
+        <source>The state of a voting server that has found its leader.</source>
+        <translation>有投票权的服务器找到 leader 后的状态。</translation>
+    </message>
+    <message>
+        <source>Also called the logical clock. It groups the votes of one election, so older votes don&apos;t count.</source>
+        <translation>也叫逻辑时钟。它把同一次选举的选票归为一组，旧的选票不算数。</translation>
+    </message>
+    <message>
+        <source>CONNECTIONLOSS</source>
+        <translation>CONNECTIONLOSS</translation>
+    </message>
+    <message>
+        <source>The connection broke before the reply came. The request may or may not have taken effect.</source>
+        <translation>应答到达之前连接就断了。请求可能已生效，也可能没有。</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>A network fault that splits the computers into groups that can&apos;t reach each other.</source>
+        <translation>一种网络故障：计算机被分成几组，各组之间无法通信。</translation>
+    </message>
+    <message>
+        <source>split brain</source>
+        <translation>脑裂</translation>
+    </message>
+    <message>
+        <source>Two servers act as the leader at once. In ZooKeeper, only one with a quorum can commit.</source>
+        <translation>两台服务器同时充当 leader。在 ZooKeeper 中，只有得到过半支持的那台能提交。</translation>
+    </message>
+    <message>
+        <source>sequential consistency</source>
+        <translation>顺序一致性</translation>
+    </message>
+    <message>
+        <source>All clients see the writes in one order, which keeps each client&apos;s own order. Some see them later.</source>
+        <translation>所有客户端看到的写入顺序相同，并且符合每个客户端自己的发送顺序，只是有的看到得晚。</translation>
+    </message>
+    <message>
+        <source>zkCli</source>
+        <translation>zkCli</translation>
+    </message>
+    <message>
+        <source>ZooKeeper&apos;s own shell: a client whose requests you type.</source>
+        <translation>ZooKeeper 自带的命令行客户端，请求由你来输入。</translation>
+    </message>
+    <message>
+        <source>child</source>
+        <translation>子节点</translation>
+    </message>
+    <message>
+        <source>A znode directly below another one. /shops/one is a child of /shops.</source>
+        <translation>紧挨在另一个 znode 下面的 znode。/shops/one 是 /shops 的子节点。</translation>
+    </message>
+    <message>
+        <source>registry</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>The place where running services list their addresses.</source>
+        <translation>正在运行的服务登记自己地址的地方。</translation>
+    </message>
+    <message>
+        <source>provider</source>
+        <translation>服务提供者</translation>
+    </message>
+    <message>
+        <source>A program that offers a service. Each running copy of it is an instance.</source>
+        <translation>对外提供服务的程序。它每运行一份，就是一个实例。</translation>
+    </message>
+    <message>
+        <source>consumer</source>
+        <translation>服务消费者</translation>
+    </message>
+    <message>
+        <source>A program that looks up a service and calls it.</source>
+        <translation>查找并调用服务的程序。</translation>
+    </message>
+    <message>
+        <source>service discovery</source>
+        <translation>服务发现</translation>
+    </message>
+    <message>
+        <source>Finding a service&apos;s address in a registry, instead of knowing it in advance.</source>
+        <translation>从注册中心查到服务的地址，而不必事先知道。</translation>
+    </message>
+    <message>
+        <source>getData, exists, getChildren</source>
+        <translation>getData、exists、getChildren</translation>
+    </message>
+    <message>
+        <source>The three reads that can set a watch. In zkCli, they are get, stat, and ls.</source>
+        <translation>可以注册监听的三种读请求。在 zkCli 中分别是 get、stat 和 ls。</translation>
+    </message>
+    <message>
+        <source>watcher</source>
+        <translation>Watcher</translation>
+    </message>
+    <message>
+        <source>The client&apos;s own code that handles a notification. It is never sent to the server.</source>
+        <translation>客户端自己用来处理通知的代码。它不会被发给服务器。</translation>
+    </message>
+    <message>
+        <source>WatchedEvent</source>
+        <translation>WatchedEvent</translation>
+    </message>
+    <message>
+        <source>What a watcher gets: the connection&apos;s state, such as SyncConnected, the type of change, and the path.</source>
+        <translation>Watcher 收到的内容：通知状态（如 SyncConnected）、事件类型和节点路径。</translation>
+    </message>
+    <message>
+        <source>callback</source>
+        <translation>回调</translation>
+    </message>
+    <message>
+        <source>A call from the ZooKeeper client into your own code, such as a watcher.</source>
+        <translation>ZooKeeper 客户端反过来调用你自己的代码，例如 Watcher。</translation>
+    </message>
+    <message>
+        <source>EventThread</source>
+        <translation>EventThread</translation>
+    </message>
+    <message>
+        <source>The client&apos;s thread that runs all callbacks, one at a time. Some guides call it the listener thread.</source>
+        <translation>客户端中逐个执行所有回调的线程。有的资料叫它 listener 线程。</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>版本号</translation>
+    </message>
+    <message>
+        <source>How many times a znode&apos;s data has been set. A write can require a certain version.</source>
+        <translation>znode 的数据被修改过的次数。写请求可以要求版本号必须是某个值。</translation>
+    </message>
+    <message>
+        <source>hexadecimal zxid</source>
+        <translation>十六进制的 zxid</translation>
+    </message>
+    <message>
+        <source>ZooKeeper prints zxid 1.2 as 0x100000002: 32 bits for the epoch, and 32 for the counter.</source>
+        <translation>ZooKeeper 把 zxid 1.2 显示为 0x100000002：高 32 位是 epoch，低 32 位是计数器。</translation>
+    </message>
+    <message>
+        <source>SendThread</source>
+        <translation>SendThread</translation>
+    </message>
+    <message>
+        <source>The client&apos;s thread that sends and receives all packets. Some guides call it the connect thread.</source>
+        <translation>客户端中负责收发所有数据包的线程。有的资料叫它 connect 线程。</translation>
+    </message>
+    <message>
+        <source>default watcher</source>
+        <translation>默认 Watcher</translation>
+    </message>
+    <message>
+        <source>The watcher that you pass to a new ZooKeeper client. It gets state changes, and watches that name no other.</source>
+        <translation>创建 ZooKeeper 客户端时传入的 Watcher。它接收状态变化，以及没有另外指定 Watcher 的监听。</translation>
+    </message>
+    <message>
+        <source>fencing token</source>
+        <translation>防护令牌</translation>
+    </message>
+    <message>
+        <source>A number that rises with each holder of a lock, so that a resource can reject an earlier holder.</source>
+        <translation>每换一个锁持有者就会增大的数字，资源可以凭它拒绝之前的持有者。</translation>
+    </message>
+    <message>
+        <source>Eureka</source>
+        <translation>Eureka</translation>
+    </message>
+    <message>
+        <source>A registry from Netflix. Its servers have no leader, and each one replies from its own list.</source>
+        <translation>Netflix 开发的注册中心。它的服务器没有 leader，各自按自己的列表应答。</translation>
+    </message>
+    <message>
+        <source>cache</source>
+        <translation>缓存</translation>
+    </message>
+    <message>
+        <source>A client&apos;s own copy of a reply, which it uses instead of asking again.</source>
+        <translation>客户端自己保存的一份应答，用它就不必每次都去询问。</translation>
+    </message>
+    <message>
+        <source>consistency</source>
+        <translation>一致性</translation>
+    </message>
+    <message>
+        <source>The C in CAP: every reply reflects the latest write. ZooKeeper promises this for writes, not for reads.</source>
+        <translation>CAP 中的 C：每个应答都反映最新的写入。ZooKeeper 对写请求作此保证，对读请求则不保证。</translation>
+    </message>
+    <message>
+        <source>availability</source>
+        <translation>可用性</translation>
+    </message>
+    <message>
+        <source>The A in CAP: every running server replies to requests.</source>
+        <translation>CAP 中的 A：每台正在运行的服务器都会应答请求。</translation>
+    </message>
+    <message>
+        <source>partition tolerance</source>
+        <translation>分区容错性</translation>
+    </message>
+    <message>
+        <source>The P in CAP: a system keeps its promises even when the network splits.</source>
+        <translation>CAP 中的 P：即使发生网络分区，系统也遵守自己的承诺。</translation>
+    </message>
+    <message>
+        <source>CAP</source>
+        <translation>CAP</translation>
+    </message>
+    <message>
+        <source>During a partition, a system cannot have both consistency and availability.</source>
+        <translation>发生网络分区时，系统无法同时保证一致性和可用性。</translation>
+    </message>
+    <message>
+        <source>CP</source>
+        <translation>CP</translation>
+    </message>
+    <message>
+        <source>A system that gives up availability during a partition, as ZooKeeper does.</source>
+        <translation>发生网络分区时放弃可用性的系统，例如 ZooKeeper。</translation>
+    </message>
+    <message>
+        <source>AP</source>
+        <translation>AP</translation>
+    </message>
+    <message>
+        <source>A system that gives up consistency during a partition, as Eureka does.</source>
+        <translation>发生网络分区时放弃一致性的系统，例如 Eureka。</translation>
+    </message>
+    <message>
+        <source>observer</source>
+        <translation>observer</translation>
+    </message>
+    <message>
+        <source>A server that copies the writes and serves clients, but counts toward no quorum.</source>
+        <translation>复制写入并为客户端服务、但不计入过半的服务器。</translation>
+    </message>
+    <message>
+        <source>voter</source>
+        <translation>投票成员</translation>
+    </message>
+    <message>
+        <source>A server that counts toward a quorum: the leader or a follower.</source>
+        <translation>计入过半的服务器：leader 或 follower。</translation>
+    </message>
+    <message>
+        <source>zoo.cfg</source>
+        <translation>zoo.cfg</translation>
+    </message>
+    <message>
+        <source>A server&apos;s configuration file. It lists the members of the ensemble.</source>
+        <translation>服务器的配置文件，其中列出了集群成员。</translation>
+    </message>
+    <message>
+        <source>reconfig</source>
+        <translation>reconfig</translation>
+    </message>
+    <message>
+        <source>A request that changes the members of a running ensemble.</source>
+        <translation>在集群运行期间更改集群成员的请求。</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>An entry in Eureka&apos;s list. It expires unless its provider keeps renewing it.</source>
+        <translation>Eureka 列表中的一条登记。服务提供者不按时续约，它就会过期。</translation>
+    </message>
+    <message>
+        <source>self-preservation</source>
+        <translation>自我保护</translation>
+    </message>
+    <message>
+        <source>When too few renewals arrive, a Eureka server suspects the network, and lets no lease expire.</source>
+        <translation>收到的续约太少时，Eureka 服务器会怀疑是网络故障，不再让任何租约过期。</translation>
+    </message>
+    <message>
+        <source>ClientCnxn</source>
+        <translation>ClientCnxn</translation>
+    </message>
+    <message>
+        <source>The Java class for a client&apos;s connection. It has the SendThread and the EventThread.</source>
+        <translation>负责客户端连接的 Java 类，其中包含 SendThread 和 EventThread。</translation>
+    </message>
+    <message>
+        <source>ZKWatchManager</source>
+        <translation>ZKWatchManager</translation>
+    </message>
+    <message>
+        <source>The Java class in which a client keeps its watchers, including the default watcher.</source>
+        <translation>客户端用来保存 Watcher（包括默认 Watcher）的 Java 类。</translation>
+    </message>
+    <message>
+        <source>ServerCnxn</source>
+        <translation>ServerCnxn</translation>
+    </message>
+    <message>
+        <source>The Java class for one client&apos;s connection on a server. For a watch, the server stores this and the path.</source>
+        <translation>服务器上代表一个客户端连接的 Java 类。对于一个监听，服务器保存的就是它和路径。</translation>
     </message>
 </context>
 <context>
@@ -14477,7 +14933,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Have the class read the four sequence numbers aloud. Students who know notifyAll will expect all three to wake up. Ask what would happen with a thousand clients.</source>
-        <translation>让同学们念出四个编号。熟悉 notifyAll 的人会选“全都读”：问问他们，如果有一千个客户端会怎样。</translation>
+        <translation>让同学们念出四个编号。熟悉 notifyAll 的人会选“三个都会”：问问他们，如果有一千个客户端会怎样。</translation>
     </message>
     <message>
         <source>Three servers have the write on disk and have acknowledged it, so the leader commits without waiting for the other two.</source>
@@ -14601,7 +15057,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, C1 releases the lock. How many of the three waiting clients will wake up and read the list of znodes?</source>
-        <translation>接下来 C1 释放锁。等待中的三个客户端，有几个会被唤醒并重新读取子节点列表？</translation>
+        <translation>接下来 C1 释放锁。等待中的三个客户端，有几个会被唤醒并重新读取 znode 列表？</translation>
     </message>
     <message>
         <source>Both think they hold the lock. C1&apos;s session has expired, so C2 is the holder. But C1 is frozen and has no way to find out.</source>
@@ -16957,7 +17413,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The payment is kept. S1 won with its newer zxid, and sent the write to S2.</source>
-        <translation>付款保住了。S1 凭更新的 zxid 胜出，并把这次写入发给了 S2。</translation>
+        <translation>付款保住了。S1 凭更大的 zxid 胜出，并把这次写入发给了 S2。</translation>
     </message>
     <message>
         <source>That wasn&apos;t luck. A commit and an election each need a quorum, and any two quorums share a server.</source>
@@ -16969,7 +17425,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
-        <translation>C2 读到了 10。读取不问其他服务器，所以很快，但读到的值也可能已经过时。</translation>
+        <translation>C2 读到了 10。读取不问其他服务器，所以很快，但也可能读到旧值。</translation>
     </message>
     <message>
         <source>C2 can send a sync first. It goes to the leader and back, and C2&apos;s next read waits for it.</source>
@@ -17714,6 +18170,806 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>S1 crashes, and C2 is a new customer with no cached list</source>
         <translation>S1 崩溃，而 C2 是新顾客，还没有缓存列表</translation>
+    </message>
+    <message>
+        <source>only S1 has saved a write, so its data is newer</source>
+        <translation>只有 S1 保存过一次写入，所以它的数据更新</translation>
+    </message>
+    <message>
+        <source>S2 led epoch 1, was cut off, and logged up to 1.9 alone. The others moved on to epoch 2. Then the power failed.</source>
+        <translation>S2 是 epoch 1 的 leader，失联后独自把日志写到了 1.9。另外两台进入了 epoch 2。随后停电了。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s log ends at 2.2, and S3&apos;s at 2.1. Next, all three start together. Who will become the leader?</source>
+        <translation>S1 的日志到 2.2，S3 的到 2.1。接下来三台同时启动。谁会成为 leader？</translation>
+    </message>
+    <message>
+        <source>The number before the dot is the write&apos;s epoch. Which part tells you how recent a log is?</source>
+        <translation>点号前面的数字是写入所属的 epoch。哪一部分能说明日志有多新？</translation>
+    </message>
+    <message>
+        <source>S1 wins. Votes go by epoch, then zxid, then myid: S2&apos;s epoch is older, and so is S3&apos;s zxid.</source>
+        <translation>S1 当选。选票依次比较 epoch、zxid、myid：S2 的 epoch 较旧，S3 的 zxid 较旧。</translation>
+    </message>
+    <message>
+        <source>All now have S1&apos;s history. S2 had extra writes and lacked epoch 2, so it got a SNAP. Those uncommitted writes are gone.</source>
+        <translation>三台都有了 S1 的历史。S2 既有多余的写入，又缺少 epoch 2，所以收到 SNAP。那些未提交的写入已被丢弃。</translation>
+    </message>
+    <message>
+        <source>S3 wins. The larger myid decides only when epochs and zxids are equal, as they were here.</source>
+        <translation>S3 当选。只有像这次一样 epoch 和 zxid 都相同时，才由较大的 myid 决定。</translation>
+    </message>
+    <message>
+        <source>A quorum elects its member with the newest history. So a new leader has every committed write.</source>
+        <translation>过半服务器选出它们当中历史最新的一台。所以新 leader 拥有全部已提交的写入。</translation>
+    </message>
+    <message>
+        <source>The epoch is on disk, and grows with each new leader. It is 2 because the last one was 1, however many rounds that took.</source>
+        <translation>epoch 保存在磁盘上，每换一任 leader 就增大。它是 2，是因为上一个是 1，与选了多少轮无关。</translation>
+    </message>
+    <message>
+        <source>Study guides say that the epoch goes up by one and the counter resets to 0. In fact, the first write has a counter of 1, and epochs can be skipped: a leader that fails early may still use one up.</source>
+        <translation>常见笔记说“epoch 加一，计数器归零”。其实第一次写入的计数是 1；中途失败的 leader 也可能用掉一个 epoch，所以日志里的 epoch 可能跳号。</translation>
+    </message>
+    <message>
+        <source>A server first saves each write in its log, a file on its disk. Its znodes change later.</source>
+        <translation>服务器先把每次写入保存到日志里，也就是磁盘上的一个文件。它的 znode 要稍后才会改变。</translation>
+    </message>
+    <message>
+        <source>Each card will show its server&apos;s tree: the znodes that clients read. They see only committed writes.</source>
+        <translation>每张卡片会显示这台服务器的数据树：客户端能读到的 znode。客户端只会看到已提交的写入。</translation>
+    </message>
+    <message>
+        <source>All three are committed, because S2 and S3 are a quorum. While its link is briefly cut, S1&apos;s messages wait in order.</source>
+        <translation>三次写入都已提交，因为 S2 和 S3 已经过半。链路短暂中断时，发给 S1 的消息按顺序排队等候。</translation>
+    </message>
+    <message>
+        <source>That wasn&apos;t luck. A commit needs a quorum (S1, S3), and so does an election (S1, S2). Any two quorums share a server.</source>
+        <translation>这不是运气。提交需要过半服务器（S1、S3），选举也需要（S1、S2），而任意两组过半服务器必有一台相同。</translation>
+    </message>
+    <message>
+        <source>That server, here S1, never votes for a history older than its own. So the winner has every committed write.</source>
+        <translation>这台服务器（这里是 S1）绝不会投给历史比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+    </message>
+    <message>
+        <source>C1 orders a pizza through the leader. The order is on all three disks, but two ACKs are still in flight.</source>
+        <translation>C1 通过 leader 订了一份比萨。订单已写入三块磁盘，但有两个 ACK 还在传输中。</translation>
+    </message>
+    <message>
+        <source>The order is kept. It was in S2&apos;s log, and a new leader commits its entire log.</source>
+        <translation>订单保留了下来。它在 S2 的日志里，而新 leader 会提交自己的整个日志。</translation>
+    </message>
+    <message>
+        <source>C1 got only CONNECTIONLOSS: the connection broke before the reply. That doesn&apos;t say whether the write went through.</source>
+        <translation>C1 只收到 CONNECTIONLOSS：应答到达之前连接就断了。这并不能说明写入是否已执行。</translation>
+    </message>
+    <message>
+        <source>An error: it exists</source>
+        <translation>报错：它已经存在</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS: the first order already made that znode. No harm done, but a sequential create would have ordered two pizzas.</source>
+        <translation>NODEEXISTS：第一次下单已经创建了这个 znode。这次重试无害，但如果创建的是顺序节点，就会订两份比萨。</translation>
+    </message>
+    <message>
+        <source>S3 is back, and C1 orders a cola. But the leader, S2, is cut off, so only its disk has this order.</source>
+        <translation>S3 回来了，C1 又订了一杯可乐。但 leader S2 的链路被切断，所以只有它的磁盘上有这份订单。</translation>
+    </message>
+    <message>
+        <source>The order is lost: the new leader, S3, never had it. Yet C1 got the same CONNECTIONLOSS.</source>
+        <translation>订单丢失了：新 leader S3 从未收到它。可 C1 收到的同样是 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>A write that returned OK is safe. One with no reply may be kept or lost: sync and read to find out.</source>
+        <translation>返回 OK 的写入是安全的。没有应答的写入可能保留，也可能丢失：先 sync 再读取才能知道。</translation>
+    </message>
+    <message>
+        <source>The network splits in two: a partition. The leader, S3, is alone with C1, and nobody has noticed yet.</source>
+        <translation>网络断成了两半，这叫网络分区。leader S3 这一侧只有 C1，目前谁都还没察觉。</translation>
+    </message>
+    <message>
+        <source>After 10 seconds without heartbeats, S1 and S2 elect S2. S3 still thinks it leads. Two leaders at once is split brain.</source>
+        <translation>10 秒收不到心跳后，S1 和 S2 选出了 S2。S3 仍以为自己是 leader。同时有两个 leader，这叫脑裂。</translation>
+    </message>
+    <message>
+        <source>Only /milk. A commit needs a quorum, and S3 can reach only its own disk.</source>
+        <translation>只有 /milk。提交需要过半确认，而 S3 只能写到自己的磁盘。</translation>
+    </message>
+    <message>
+        <source>With no quorum, S3 steps down and replays its whole log into its tree, even /tea. No client sees that: S3 isn&apos;t serving.</source>
+        <translation>S3 因未过半而退位，并把整个日志重放到数据树，连 /tea 也不例外。客户端看不到它：S3 已停止服务。</translation>
+    </message>
+    <message>
+        <source>/tea is gone: S3 copied the history of its leader, S2. /tea was never committed, so no promise was broken.</source>
+        <translation>/tea 消失了：S3 复制了 leader S2 的历史。/tea 从未提交，所以没有违背任何承诺。</translation>
+    </message>
+    <message>
+        <source>Even in split brain, ZAB keeps its promises: a committed write is never lost, and a discarded one never returns.</source>
+        <translation>即使出现脑裂，ZAB 的两个保证依然成立：已提交的写入不会丢失，被丢弃的写入不会再出现。</translation>
+    </message>
+    <message>
+        <source>C2 first sends a sync, which makes its read wait for S1 to catch up</source>
+        <translation>C2 先发送 sync，让它的读请求等 S1 追上进度</translation>
+    </message>
+    <message>
+        <source>Write 1.4 set the price to 10. Each client remembers the highest zxid it has seen. S1&apos;s link to the leader is slow.</source>
+        <translation>写入 1.4 把价格设为 10。每个客户端都记着自己见过的最大 zxid。S1 到 leader 的链路很慢。</translation>
+    </message>
+    <message>
+        <source>Write 1.5 sets the price to 20, but hasn&apos;t reached S1. C2 has read the new price, and C3 hasn&apos;t.</source>
+        <translation>写入 1.5 把价格改为 20，但还没到达 S1。C2 已读到新价格，C3 还没有。</translation>
+    </message>
+    <message>
+        <source>S1 refuses C2, which has seen newer data. On S1, the price would go back to 10.</source>
+        <translation>S1 拒绝了 C2，因为它见过较新的数据。在 S1 上，价格会退回 10。</translation>
+    </message>
+    <message>
+        <source>S2 accepts C3: newer data isn&apos;t going back in time. A server refuses only clients that are ahead of it.</source>
+        <translation>S2 接受了 C3：看到较新的数据不算倒退。服务器只拒绝比自己超前的客户端。</translation>
+    </message>
+    <message>
+        <source>All servers apply the same writes in one order. A session may lag, but never goes back. That is sequential consistency.</source>
+        <translation>所有服务器按同一顺序应用相同的写入。会话可能落后，但绝不会倒退。这就是顺序一致性。</translation>
+    </message>
+    <message>
+        <source>The ephemeral /here lasts as long as C1&apos;s session. Heartbeats keep that open: its timeout allows 6 seconds of silence.</source>
+        <translation>C1 靠心跳维持会话，会话在，临时节点 /here 就在。它的会话超时时间是 6 秒：最多只能沉默这么久。</translation>
+    </message>
+    <message>
+        <source>Next, S3 crashes. It is both the leader and C1&apos;s server. Will /here survive?</source>
+        <translation>接下来 S3 崩溃：它既是 leader，也是 C1 所连的服务器。之后 /here 还在吗？</translation>
+    </message>
+    <message>
+        <source>Opening a session is a write, the first one in the log. Which servers know about it?</source>
+        <translation>建立会话也是一次写入，是日志里的第一条。哪些服务器知道它？</translation>
+    </message>
+    <message>
+        <source>/here stays. Opening a session is a write, so the other servers know it. C1 moved to one, and kept its session.</source>
+        <translation>/here 还在。建立会话是一次写入，所以其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
+    </message>
+    <message>
+        <source>/here is still there. The heartbeats have stopped, but C1 might come back, so the leader waits out the timeout.</source>
+        <translation>/here 还在。心跳停了，但 C1 也许还会回来，所以 leader 要等满超时时间。</translation>
+    </message>
+    <message>
+        <source>Time is up, so the session expires: the leader closes it with a write. /here is gone on S2, but not yet on S1.</source>
+        <translation>时间到了，会话过期：leader 用一次写入关闭它。S2 上的 /here 已删除，S1 上的还在。</translation>
+    </message>
+    <message>
+        <source>A moment later, S1 applies that write, too. /here outlived C1 by about one timeout.</source>
+        <translation>片刻之后，S1 也应用了这次写入。C1 崩溃后，/here 又保留了大约一个超时时间。</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session: when its client asks, or stays silent for the whole timeout.</source>
+        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端在整个超时时间内都没有消息。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s main thread created a client, with one default watcher for the whole session. The client&apos;s SendThread talks to S1.</source>
+        <translation>C1 的主线程创建了客户端，并传入一个默认 Watcher，供整个会话使用。客户端的 SendThread 负责与 S1 通信。</translation>
+    </message>
+    <message>
+        <source>Step 1: C1 registers watches on /a and /b. S1 gets only a flag, and lists each watch. The watcher stays in C1.</source>
+        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只收到一个标记，并记入监听列表。Watcher 本身留在 C1。</translation>
+    </message>
+    <message>
+        <source>Step 2: C2 changes /a, so S1 triggers the watch. Step 3: the client&apos;s other thread, EventThread, calls the watcher back.</source>
+        <translation>第 2 步：C2 修改了 /a，于是 S1 触发监听。第 3 步：客户端的另一个线程 EventThread 回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>Each callback here takes 5 seconds. Next, /b changes, too. Where will its notification be a second later?</source>
+        <translation>这里每个回调要 5 秒。接下来 /b 也发生变化。一秒后，它的通知走到哪一步了？</translation>
+    </message>
+    <message>
+        <source>The notification waits in a queue. SendThread received it, but C1&apos;s only EventThread is still busy with /a.</source>
+        <translation>通知在队列里等待。SendThread 已经收到它，但 C1 唯一的 EventThread 还在处理 /a。</translation>
+    </message>
+    <message>
+        <source>C1 gets its reply at once, because SendThread is free. It sees the new /b even before its watcher is called.</source>
+        <translation>C1 立刻得到应答，因为 SendThread 是空闲的。Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
+    </message>
+    <message>
+        <source>Callbacks run one at a time, so the one for /b starts 5 seconds late. Hand slow work to another thread.</source>
+        <translation>回调一次只执行一个，所以 /b 的回调晚了 5 秒才开始。耗时的工作应当交给别的线程。</translation>
+    </message>
+    <message>
+        <source>A distributed lock lets clients take turns, here at a printer. To ask for it, C1 created an ephemeral znode.</source>
+        <translation>分布式锁让客户端轮流使用某样东西，这里是一台打印机。为了申请锁，C1 创建了一个临时节点。</translation>
+    </message>
+    <message>
+        <source>In a lock&apos;s line, each client watches the znode ahead, then checks again. A paused holder may lose the lock without knowing.</source>
+        <translation>锁就是一队 znode：每个客户端监听前一个，被唤醒后再检查一次。不过，暂停太久的持有者可能在不知情时失去锁。</translation>
+    </message>
+    <message>
+        <source>This lock protects a resource: a printer. C1 holds the lock, and has printed its first page.</source>
+        <translation>这把锁保护着一个资源：打印机。C1 持有锁，已经打印了第一页。</translation>
+    </message>
+    <message>
+        <source>Both think they may print. C1&apos;s session has expired, so C2 holds the lock. But C1 is frozen, and can&apos;t find out.</source>
+        <translation>两个都认为自己可以打印。C1 的会话已过期，锁归了 C2。可是 C1 被冻结着，无从得知。</translation>
+    </message>
+    <message>
+        <source>So each page carries a fencing token, a number that grows with each holder. C2 prints, and the printer notes its token.</source>
+        <translation>所以每一页都带着防护令牌：每换一个持有者，这个数就变大。C2 打印了一页，打印机记下它的令牌。</translation>
+    </message>
+    <message>
+        <source>Next, C1 thaws in the middle of its job, and goes straight on to its second page. What will happen to that page?</source>
+        <translation>接下来 C1 解冻，它的工作才做到一半，于是立刻接着打印第二页。这一页会怎样？</translation>
+    </message>
+    <message>
+        <source>The printer rejects the page, because it has already seen a higher token. ZooKeeper could not have stopped C1.</source>
+        <translation>打印机拒绝了这一页，因为它已经见过更大的令牌。ZooKeeper 是拦不住 C1 的。</translation>
+    </message>
+    <message>
+        <source>Only on reaching a server does C1 learn that its session and lock are gone. Until then, it takes a token check to stop it.</source>
+        <translation>直到重新连上服务器，C1 才知道会话已过期、锁也失去了。在此之前，要靠检查令牌才能拦住它。</translation>
+    </message>
+    <message>
+        <source>In ZooKeeper, each shop is an ephemeral znode. The consumers, C2 and C4, ask ZooKeeper every time, but cache Eureka&apos;s list.</source>
+        <translation>在 ZooKeeper 中，每家商店是一个临时节点。消费者 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
+    </message>
+    <message>
+        <source>C1 runs, but is cut off for longer than its timeout. Next, C4 asks ZooKeeper. Is shop1&apos;s ephemeral znode gone?</source>
+        <translation>C1 还在运行，但被隔开的时间已超过会话超时时间。接下来 C4 询问 ZooKeeper。shop1 的临时节点消失了吗？</translation>
+    </message>
+    <message>
+        <source>When did the leader last hear from C1? Can it tell a client that is cut off from a crashed one?</source>
+        <translation>leader 上一次收到 C1 的消息是什么时候？它分得清客户端是被隔开还是崩溃了吗？</translation>
+    </message>
+    <message>
+        <source>That&apos;s CAP. In a partition (P), ZooKeeper&apos;s minority stops replying. Eureka keeps availability (A), and risks an old list.</source>
+        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 的少数派不再应答；Eureka 保住可用性（A），代价是列表可能过时。</translation>
+    </message>
+    <message>
+        <source>The partition has healed, ending part one. An old list (AP) is better than none (CP) for finding a shop, but not for a lock.</source>
+        <translation>网络恢复了，第一部分到此结束。找商店时，旧列表（AP）总比没有（CP）好；但对锁来说不是这样。</translation>
+    </message>
+    <message>
+        <source>An old answer, or none?</source>
+        <translation>旧的应答，还是没有应答？</translation>
+    </message>
+    <message>
+        <source>C2 asks ZooKeeper where the shop C1 is. The shop is a microservice: one small program of many.</source>
+        <translation>C2 向 ZooKeeper 询问商店 C1 在哪里。这家商店是一个微服务：大系统里一个独立的小型程序。</translation>
+    </message>
+    <message>
+        <source>C1 and C2 are in S1&apos;s building. If that is cut off for a long time, what will C2 get from ZooKeeper?</source>
+        <translation>C1 和 C2 都在 S1 的机房里。如果这个机房一直被隔开，C2 会从 ZooKeeper 得到什么？</translation>
+    </message>
+    <message>
+        <source>The shop&apos;s address</source>
+        <translation>商店的地址</translation>
+    </message>
+    <message>
+        <source>No reply at all</source>
+        <translation>得不到任何应答</translation>
+    </message>
+    <message>
+        <source>S1 will be one server of three. Can it know whether its list is still right?</source>
+        <translation>S1 将只是三台中的一台。它能知道自己的列表是否还正确吗？</translation>
+    </message>
+    <message>
+        <source>Point out that S1, the shop and the consumer all keep running, and can still reach each other.</source>
+        <translation>提醒学生：S1、商店和消费者都还在运行，彼此也仍然连得上。</translation>
+    </message>
+    <message>
+        <source>Find out: click “Cut off a minority” to cause that partition.</source>
+        <translation>试试看：单击“隔开少数派”，制造这次网络分区。</translation>
+    </message>
+    <message>
+        <source>Until S1 notices, it still serves reads. They could be stale, since no new write reaches S1.</source>
+        <translation>S1 在察觉之前仍会应答读请求。新的写入到不了 S1，所以读到的可能已经过时。</translation>
+    </message>
+    <message>
+        <source>Now C2 gets no reply, though the shop is next door. With no leader, S1 has stopped serving.</source>
+        <translation>现在 C2 得不到应答，尽管商店就在身边。S1 没有了 leader，已经停止服务。</translation>
+    </message>
+    <message>
+        <source>In read-only mode, which is off by default, S1 would keep serving reads to clients that allow it.</source>
+        <translation>如果开启只读模式（默认关闭），S1 会继续为允许该模式的客户端提供读服务。</translation>
+    </message>
+    <message>
+        <source>S2 and S3 are a quorum, and carry on. They dropped the shop, whose session has expired.</source>
+        <translation>S2 和 S3 已过半，照常服务。商店的会话已过期，所以它们把商店从列表中去掉了。</translation>
+    </message>
+    <message>
+        <source>The same computers also run Eureka, a registry with no leader. Each server replies from its own list.</source>
+        <translation>这几台机器上还运行着 Eureka。这个注册中心没有 leader，每台服务器按自己的列表应答。</translation>
+    </message>
+    <message>
+        <source>C2 also keeps a cache: its own copy of Eureka&apos;s list. With that, it still reaches the shop.</source>
+        <translation>C2 还有缓存：它自己保存的一份 Eureka 列表。靠着缓存，它仍然调通了商店。</translation>
+    </message>
+    <message>
+        <source>Suppose that the shop crashes, and reopens beside S3. What will Eureka give C2?</source>
+        <translation>假设商店崩溃，然后在 S3 旁边重新开张。Eureka 会给 C2 什么？</translation>
+    </message>
+    <message>
+        <source>A working address</source>
+        <translation>一个可用的地址</translation>
+    </message>
+    <message>
+        <source>A registry that replies is up to date.</source>
+        <translation>注册中心只要应答，给出的就是最新的。</translation>
+    </message>
+    <message>
+        <source>the partition heals, so the new address reaches C2</source>
+        <translation>网络恢复了，所以新地址传到了 C2</translation>
+    </message>
+    <message>
+        <source>The old address</source>
+        <translation>只有旧的地址</translation>
+    </message>
+    <message>
+        <source>Which servers will hear of the new address? Does Eureka need a quorum to reply?</source>
+        <translation>哪些服务器会得知新地址？Eureka 需要过半才能应答吗？</translation>
+    </message>
+    <message>
+        <source>Point to the partition. Eureka&apos;s servers copy changes to each other, but none waits for the others.</source>
+        <translation>指出网络分区的位置。Eureka 的服务器会互相复制变更，但谁也不等谁。</translation>
+    </message>
+    <message>
+        <source>C2 gets the old address, so its call fails. The new one, host3, can&apos;t cross the partition.</source>
+        <translation>C2 拿到的是旧地址，所以调用失败。新地址 host3 传不过网络分区。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper&apos;s quorum lists host3, too, but C2 gets nothing. Which is better: an old answer, or none?</source>
+        <translation>ZooKeeper 过半的一侧也列出了 host3，但 C2 什么也得不到。哪个更好：旧的应答，还是没有应答？</translation>
+    </message>
+    <message>
+        <source>Consistency (C) means that every reply reflects the latest write. Eureka gave that up: its servers disagree.</source>
+        <translation>一致性（C）是指每个应答都反映最新的写入。Eureka 放弃了它：各服务器的列表不一样。</translation>
+    </message>
+    <message>
+        <source>The old address stays listed until its lease expires. Once the partition heals, the lists converge: eventual consistency.</source>
+        <translation>旧地址会留在列表里，直到租约过期。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
+    </message>
+    <message>
+        <source>Availability (A) means that every running server replies. ZooKeeper gave that up: S1 runs, but doesn&apos;t serve.</source>
+        <translation>可用性（A）是指每台运行中的服务器都会应答。ZooKeeper 放弃了它：S1 在运行，却不服务。</translation>
+    </message>
+    <message>
+        <source>Networks do split, and coping with that is partition tolerance (P). CAP says: during a partition, choose C or A.</source>
+        <translation>网络总会出故障，能应对分区就是分区容错性（P）。CAP 是说：分区期间，C 和 A 只能选一个。</translation>
+    </message>
+    <message>
+        <source>So Eureka is called AP, and ZooKeeper CP. Strictly, ZooKeeper keeps C for writes: reads can be stale.</source>
+        <translation>所以说 Eureka 是 AP，ZooKeeper 是 CP。严格地说，ZooKeeper 只对写入保证 C：读到的可能过时。</translation>
+    </message>
+    <message>
+        <source>An old address is worth a try: it worked until the shop moved. ZooKeeper&apos;s clients can cache, too.</source>
+        <translation>旧地址值得一试：商店搬走之前它一直能用。ZooKeeper 的客户端也可以缓存列表。</translation>
+    </message>
+    <message>
+        <source>Curator and Dubbo cache the list. Even so, no provider can register on the side without a quorum.</source>
+        <translation>Curator 和 Dubbo 都会缓存列表。即便如此，在未过半的一侧，服务提供者也无法注册。</translation>
+    </message>
+    <message>
+        <source>AP suits service discovery: an old answer is better than none. A lock needs CP, or both sides could hand it out.</source>
+        <translation>服务发现适合 AP：旧的应答总比没有好。锁则需要 CP，否则分区两侧可能各自把锁发出去。</translation>
+    </message>
+    <message>
+        <source>So ZooKeeper runs on several servers, an ensemble. Each keeps a replica: a copy of all the znodes.</source>
+        <translation>所以 ZooKeeper 运行在多台服务器上，合称集群。每台都保存全部 znode 的副本。</translation>
+    </message>
+    <message>
+        <source>Most students expect S1 to keep serving, because it has /job. Ask how S1 could know that its copy is still the newest.</source>
+        <translation>多数学生认为 S1 会继续服务，因为它有 /job。问问他们：S1 怎么知道自己的数据还是最新的？</translation>
+    </message>
+    <message>
+        <source>To S1, a broken network would look just like this. At most one side has a quorum, and can make writes final.</source>
+        <translation>在 S1 看来，网络断开和现在一模一样。最多只有一边过半，也只有那一边能让写入生效。</translation>
+    </message>
+    <message>
+        <source>An election, step by step</source>
+        <translation>一步一步看选举</translation>
+    </message>
+    <message>
+        <source>After a power outage, nobody is in charge. How do the servers agree on a leader? Turn S1 on.</source>
+        <translation>停电之后，没有谁说了算。服务器怎样选出大家都认可的 leader？请打开 S1。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s state is LOOKING: it has no leader, and votes for itself. DOWN just means off.</source>
+        <translation>S1 的状态是 LOOKING：它没有 leader，先投票给自己。DOWN 只是表示关着。</translation>
+    </message>
+    <message>
+        <source>A vote carries the epoch and last zxid from its candidate&apos;s disk, and that server&apos;s id, called myid.</source>
+        <translation>选票上有候选者磁盘中的 epoch 和最新的 zxid，还有它的服务器编号，叫作 myid。</translation>
+    </message>
+    <message>
+        <source>Each server collects votes in its own ballot box. One vote is no quorum, so turn S2 on.</source>
+        <translation>每台服务器把选票收进自己的票箱。一票还未过半，请打开 S2。</translation>
+    </message>
+    <message>
+        <source>S1 compares the votes: epoch first, then zxid, then myid. Larger wins, so S1 switches to S2.</source>
+        <translation>S1 比较选票：先比 epoch，再比 zxid，最后比 myid。大的胜出，所以 S1 改投 S2。</translation>
+    </message>
+    <message>
+        <source>S1 sends out its new vote. Both ballot boxes now hold a quorum for S2.</source>
+        <translation>S1 发出新的选票。现在两个票箱里，S2 的得票都已过半。</translation>
+    </message>
+    <message>
+        <source>After a short wait for a better vote, the winner is LEADING, and the other is FOLLOWING.</source>
+        <translation>稍等片刻，没有更好的选票，胜者就进入 LEADING 状态，另一台进入 FOLLOWING 状态。</translation>
+    </message>
+    <message>
+        <source>S2 can&apos;t serve clients yet. The election was only the first of ZAB&apos;s four phases.</source>
+        <translation>S2 还不能为客户端服务。ZAB 共有四个阶段，选举只是第一个。</translation>
+    </message>
+    <message>
+        <source>An old leader might return. So in discovery, a quorum accepts the next epoch, 5, and refuses older ones.</source>
+        <translation>旧 leader 可能会回来。所以在发现阶段，过半服务器接受下一个 epoch，即 5，从此拒绝更旧的。</translation>
+    </message>
+    <message>
+        <source>In synchronization, the follower gets the leader&apos;s history. S1 has missed nothing, so its DIFF is empty.</source>
+        <translation>在数据同步阶段，follower 得到 leader 的历史。S1 什么都不缺，所以它的 DIFF 是空的。</translation>
+    </message>
+    <message>
+        <source>Crash recovery is over. In the last phase, broadcast, both servers serve clients. Now turn S3 on.</source>
+        <translation>崩溃恢复结束。最后是消息广播阶段，两台服务器都开始为客户端服务。现在打开 S3。</translation>
+    </message>
+    <message>
+        <source>S3 has the largest myid, but a quorum already has a leader. So S3 just follows S2.</source>
+        <translation>S3 的 myid 最大，但过半服务器已经有了 leader，所以 S3 直接跟随 S2。</translation>
+    </message>
+    <message>
+        <source>Writes come in, and 5.2 hasn&apos;t reached S3 yet. Suppose that S2 crashes now. What happens first?</source>
+        <translation>写入陆续到来，5.2 还没到达 S3。假设 S2 此时崩溃，首先会发生什么？</translation>
+    </message>
+    <message>
+        <source>S1 and S3 are LOOKING</source>
+        <translation>S1、S3 进入 LOOKING</translation>
+    </message>
+    <message>
+        <source>S1 takes over right away</source>
+        <translation>S1 立即接任 leader</translation>
+    </message>
+    <message>
+        <source>A leader has a deputy that takes over without a vote.</source>
+        <translation>leader 有一个不经投票就能接任的副手。</translation>
+    </message>
+    <message>
+        <source>more time passes, so S1 and S3 can finish an election</source>
+        <translation>再多等一会儿，让 S1 和 S3 完成选举</translation>
+    </message>
+    <message>
+        <source>You can see all three zxids. How would S1 learn which server has the newest?</source>
+        <translation>你能看到全部三个 zxid。可 S1 怎么知道谁的最新？</translation>
+    </message>
+    <message>
+        <source>Many students expect a standby that is chosen in advance. Ask who could know that it is still the best.</source>
+        <translation>很多学生以为有一台事先指定的备用服务器。问问他们：谁能知道它现在仍是最合适的？</translation>
+    </message>
+    <message>
+        <source>Both go back to LOOKING. Each empties its ballot box and votes for itself, just as at startup.</source>
+        <translation>两台都回到 LOOKING 状态，各自清空票箱，投票给自己，和启动时一样。</translation>
+    </message>
+    <message>
+        <source>This is round 2. The round, or logical clock, counts elections since the outage. Older rounds&apos; votes are ignored.</source>
+        <translation>这是第 2 轮。轮次也叫逻辑时钟，记录停电以来的选举次数。旧轮次的选票不算数。</translation>
+    </message>
+    <message>
+        <source>The epochs are equal, but S1&apos;s zxid is newer. So S3 switches to S1, and myid doesn&apos;t matter.</source>
+        <translation>epoch 相同，但 S1 的 zxid 更大。所以 S3 改投 S1，不用再比 myid。</translation>
+    </message>
+    <message>
+        <source>S1 is about to win round 2. Which epoch will it lead?</source>
+        <translation>S1 即将赢得第 2 轮选举。它这一任的 epoch 会是多少？</translation>
+    </message>
+    <message>
+        <source>Epoch 2</source>
+        <translation>epoch 2</translation>
+    </message>
+    <message>
+        <source>The round and the epoch are the same number.</source>
+        <translation>轮次和 epoch 是同一个数。</translation>
+    </message>
+    <message>
+        <source>the servers start with empty disks, so both numbers count from 1</source>
+        <translation>服务器从空磁盘启动，所以两个数都从 1 数起</translation>
+    </message>
+    <message>
+        <source>Epoch 6</source>
+        <translation>epoch 6</translation>
+    </message>
+    <message>
+        <source>S2 won round 1. Which epoch did it lead, and why?</source>
+        <translation>S2 赢得的是第 1 轮。它那一任的 epoch 是多少？为什么？</translation>
+    </message>
+    <message>
+        <source>Epoch 6, in round 2. The epoch is on disk and keeps growing. The round is only in memory.</source>
+        <translation>第 2 轮选出的是 epoch 6。epoch 保存在磁盘上，只增不减；轮次只在内存里。</translation>
+    </message>
+    <message>
+        <source>That is fast leader election: vote for yourself, switch to any better vote, and stop at a quorum.</source>
+        <translation>这就是快速选举算法：先投自己，见到更好的选票就改投，得票过半就结束。</translation>
+    </message>
+    <message>
+        <source>A create overwrites an existing znode.</source>
+        <translation>创建会覆盖已有的 znode。</translation>
+    </message>
+    <message>
+        <source>C2 takes over, and nobody has to step in. ZooKeeper is a coordination service: it helps programs agree.</source>
+        <translation>C2 接手任务，全程无需人工干预。ZooKeeper 是一个分布式协调服务：它帮程序达成一致。</translation>
+    </message>
+    <message>
+        <source>How do programs find each other?</source>
+        <translation>程序如何找到彼此？</translation>
+    </message>
+    <message>
+        <source>C1 and C2 are shops, and C3 wants to call one. A fixed address fails when its shop stops. What can C3 do?</source>
+        <translation>C1 和 C2 是商店，C3 想调用其中一家。如果把地址写死，那家商店一停，调用就会失败。怎么办？</translation>
+    </message>
+    <message>
+        <source>Start a shop list in zkCli, ZooKeeper&apos;s own shell. Type this and press Enter: create /shops</source>
+        <translation>用 ZooKeeper 自带的命令行 zkCli 建一个商店列表。输入这条命令并按回车：create /shops</translation>
+    </message>
+    <message>
+        <source>C1 offers a service: it is a provider. Add its address, with -e for ephemeral: create -e /shops/one host1:80</source>
+        <translation>C1 提供服务，是服务提供者。登记它的地址，-e 表示临时节点：create -e /shops/one host1:80</translation>
+    </message>
+    <message>
+        <source>/shops/one is a child of /shops, like a file in a folder. Now add C2: /shops/two, at host2:80.</source>
+        <translation>/shops/one 是 /shops 的子节点，就像文件夹里的文件。现在登记 C2：/shops/two，地址是 host2:80。</translation>
+    </message>
+    <message>
+        <source>A place where running providers list their addresses is a registry. Dubbo uses ZooKeeper as one.</source>
+        <translation>运行中的服务提供者登记地址的地方，叫注册中心。Dubbo 就用 ZooKeeper 作注册中心。</translation>
+    </message>
+    <message>
+        <source>C3 uses the service: it is a consumer. Let it list the children: ls /shops</source>
+        <translation>C3 使用服务，是服务消费者。让它列出子节点：ls /shops</translation>
+    </message>
+    <message>
+        <source>That gives only their names. Read the first shop&apos;s address: get /shops/one</source>
+        <translation>这只得到了名字。读取第一家商店的地址：get /shops/one</translation>
+    </message>
+    <message>
+        <source>C3 has found a running shop&apos;s address. That is service discovery, unrelated to ZAB&apos;s discovery phase.</source>
+        <translation>C3 查到了一家运行中的商店的地址。这就是服务发现，它与 ZAB 的发现阶段无关。</translation>
+    </message>
+    <message>
+        <source>Both shops want to store opening hours in /shops. First, check its status: stat /shops</source>
+        <translation>两家商店都想把营业时间存入 /shops。先查看它的状态：stat /shops</translation>
+    </message>
+    <message>
+        <source>cZxid, the zxid that created /shops, is 1.4, shown in hexadecimal: 64 bits, 32 for the epoch and 32 for the counter.</source>
+        <translation>cZxid 是创建 /shops 的 zxid，即 1.4，以十六进制显示：共 64 位，高 32 位是 epoch，低 32 位是计数器。</translation>
+    </message>
+    <message>
+        <source>The last eight digits are the counter. The zeros before the epoch are not printed.</source>
+        <translation>最后八位数字是计数器。epoch 前面的零不会显示。</translation>
+    </message>
+    <message>
+        <source>dataVersion is its version: each set adds 1. Store hours only if it is still 0: set -v 0 /shops 9-17</source>
+        <translation>dataVersion 是它的版本号，每次 set 加 1。仅当它还是 0 时才写入：set -v 0 /shops 9-17</translation>
+    </message>
+    <message>
+        <source>C1&apos;s write worked. C2 saw version 0, too, and now sends set -v 0 /shops 8-20. What will happen?</source>
+        <translation>C1 写入成功。C2 看到的版本号也是 0，现在发送 set -v 0 /shops 8-20。会怎样？</translation>
+    </message>
+    <message>
+        <source>C2 overwrites the hours</source>
+        <translation>C2 覆盖了营业时间</translation>
+    </message>
+    <message>
+        <source>A set always overwrites the data.</source>
+        <translation>set 总会覆盖数据。</translation>
+    </message>
+    <message>
+        <source>C2 leaves out -v, so any version will do</source>
+        <translation>C2 不写 -v，所以任何版本号都可以</translation>
+    </message>
+    <message>
+        <source>Each set adds 1. Which version does /shops have now?</source>
+        <translation>每次 set 加 1。/shops 现在的版本号是多少？</translation>
+    </message>
+    <message>
+        <source>Databases call this optimistic locking. A set that succeeds prints nothing in zkCli.</source>
+        <translation>数据库把这叫作乐观锁。在 zkCli 中，成功的 set 没有输出。</translation>
+    </message>
+    <message>
+        <source>C2 is refused: the version is now 1. So C1&apos;s change is not overwritten by accident.</source>
+        <translation>C2 被拒绝了：版本号已经是 1。所以 C1 的修改不会被意外覆盖。</translation>
+    </message>
+    <message>
+        <source>What if a shop leaves? List them again, with -w for a watch: ls -w /shops</source>
+        <translation>商店下线了怎么办？再列一次，用 -w 注册监听：ls -w /shops</translation>
+    </message>
+    <message>
+        <source>Three reads can set a watch: get, stat and ls. In Java, they are getData, exists and getChildren.</source>
+        <translation>三种读请求可以注册监听：get、stat 和 ls。在 Java 中，它们是 getData、exists 和 getChildren。</translation>
+    </message>
+    <message>
+        <source>Only exists can watch a znode that is not there yet. Since ZooKeeper 3.6, addWatch sets a lasting watch.</source>
+        <translation>只有 exists 能监听还不存在的 znode。从 ZooKeeper 3.6 起，addWatch 可以注册持久监听。</translation>
+    </message>
+    <message>
+        <source>The server only notes who is watching. The code that will react, the watcher, stays in C3.</source>
+        <translation>服务器只记下谁在监听。负责处理通知的代码叫 Watcher，它留在 C3 里。</translation>
+    </message>
+    <message>
+        <source>Suppose that C1 ends its session, so its znode is deleted. What will C3 be told?</source>
+        <translation>假设 C1 结束会话，它的 znode 随之被删除。C3 会得知什么？</translation>
+    </message>
+    <message>
+        <source>That the list has changed</source>
+        <translation>列表发生了变化</translation>
+    </message>
+    <message>
+        <source>That /shops/one was deleted</source>
+        <translation>/shops/one 被删除了</translation>
+    </message>
+    <message>
+        <source>A watch on a list says which child changed.</source>
+        <translation>对列表的监听会说明是哪个子节点变了。</translation>
+    </message>
+    <message>
+        <source>C3 watches /shops/one instead of the list</source>
+        <translation>C3 监听的是 /shops/one，而不是列表</translation>
+    </message>
+    <message>
+        <source>Which znode has the watch? Does a notification carry any data?</source>
+        <translation>监听注册在哪个 znode 上？通知里带数据吗？</translation>
+    </message>
+    <message>
+        <source>Point at the watch: it is on /shops, not on /shops/one.</source>
+        <translation>指出监听的位置：它在 /shops 上，不在 /shops/one 上。</translation>
+    </message>
+    <message>
+        <source>After a crash, C1 would stay listed until its session expired. To leave at once, type: close</source>
+        <translation>如果是崩溃，C1 要等会话过期才从列表中消失。要立即下线，请输入：close</translation>
+    </message>
+    <message>
+        <source>C3 hears only that the list changed. Its watcher gets a WatchedEvent: connection state, type of change, and path.</source>
+        <translation>C3 只得知列表变了。它的 Watcher 收到一个 WatchedEvent：连接状态、事件类型和路径。</translation>
+    </message>
+    <message>
+        <source>C3&apos;s EventThread, a background thread, called the watcher, which printed that line. Such a call is a callback.</source>
+        <translation>C3 的后台线程 EventThread 调用了 Watcher，Watcher 输出了这一行。这种调用叫回调。</translation>
+    </message>
+    <message>
+        <source>A watch fires only once. List the shops again, with a new watch.</source>
+        <translation>监听只触发一次。再列一次商店，并重新注册监听。</translation>
+    </message>
+    <message>
+        <source>Programs find each other in a registry: providers add ephemeral znodes, and consumers list and watch them.</source>
+        <translation>程序通过注册中心找到彼此：服务提供者创建临时节点，服务消费者列出并监听它们。</translation>
+    </message>
+    <message>
+        <source>What is ZAB?</source>
+        <translation>什么是 ZAB？</translation>
+    </message>
+    <message>
+        <source>All replicas need the same writes, in the same order. What if one misses some? Turn S1 off.</source>
+        <translation>所有副本都要按相同的顺序得到相同的写入。要是有一个错过了呢？把 S1 关掉。</translation>
+    </message>
+    <message>
+        <source>C1 creates /b. The leader turns that write into a transaction: a change with a zxid, 1.3.</source>
+        <translation>C1 创建 /b。leader 把这次写入变成一个事务，也就是带有 zxid 的修改：1.3。</translation>
+    </message>
+    <message>
+        <source>Only the leader creates transactions, and the followers copy them. This design is called primary-backup.</source>
+        <translation>只有 leader 能生成事务，follower 照着复制。这种架构叫主备模式。</translation>
+    </message>
+    <message>
+        <source>Propose, collect a quorum of ACKs, commit: that is broadcast, the normal mode of a protocol named ZAB.</source>
+        <translation>发出提议，收集过半 ACK，然后提交：这叫消息广播，是 ZAB 协议的正常模式。</translation>
+    </message>
+    <message>
+        <source>A two-phase commit, as in databases, would wait for every server. ZAB goes on without S1.</source>
+        <translation>数据库的两阶段提交（2PC）要等所有服务器确认，而 ZAB 没有 S1 也能继续。</translation>
+    </message>
+    <message>
+        <source>Leader and followers also exchange heartbeats: regular PINGs that show who is still there.</source>
+        <translation>leader 和 follower 之间还有心跳：定期互发 PING，以确认对方还在。</translation>
+    </message>
+    <message>
+        <source>Now click the scissors to cut the link to S2.</source>
+        <translation>现在单击剪刀，切断通往 S2 的链路。</translation>
+    </message>
+    <message>
+        <source>The heartbeats are stuck, and so is a new write, 1.4. What will S3 do?</source>
+        <translation>心跳发不过去，新的写入 1.4 也一样。S3 会怎么做？</translation>
+    </message>
+    <message>
+        <source>Stop being the leader</source>
+        <translation>不再担任 leader</translation>
+    </message>
+    <message>
+        <source>Stay the leader for good</source>
+        <translation>一直担任 leader</translation>
+    </message>
+    <message>
+        <source>A leader leads until it crashes.</source>
+        <translation>leader 只要不崩溃，就一直是 leader。</translation>
+    </message>
+    <message>
+        <source>the link heals in time, so the heartbeats get through</source>
+        <translation>链路及时恢复，心跳得以送达</translation>
+    </message>
+    <message>
+        <source>How many servers does S3 still hear from? Is that enough to commit anything?</source>
+        <translation>S3 还能收到几台服务器的消息？够不够提交写入？</translation>
+    </message>
+    <message>
+        <source>Point to the PINGs that are stuck in the queue. S3 waits for syncLimit, which is 10 seconds here.</source>
+        <translation>指出堵在队列里的 PING。S3 会等待 syncLimit，这里是 10 秒。</translation>
+    </message>
+    <message>
+        <source>S3 steps down. When a leader loses its quorum, or crashes, ZAB enters its other mode: crash recovery.</source>
+        <translation>S3 退位了。leader 失去过半支持或崩溃时，ZAB 就进入另一种模式：崩溃恢复。</translation>
+    </message>
+    <message>
+        <source>All three logs now differ. Make it worse: turn S3 off.</source>
+        <translation>现在三份日志各不相同。再添点乱：把 S3 关掉。</translation>
+    </message>
+    <message>
+        <source>The link is repaired, but recovery needs a quorum. Turn S1 back on.</source>
+        <translation>链路修好了，但崩溃恢复需要过半服务器。请重新打开 S1。</translation>
+    </message>
+    <message>
+        <source>S2 wins, because its log is newer than S1&apos;s. It must now make S1&apos;s log match its own: synchronization.</source>
+        <translation>S2 的日志比 S1 的新，所以当选。现在它要让 S1 的日志与自己一致，这叫数据同步。</translation>
+    </message>
+    <message>
+        <source>S2 sent only the missing 1.3: a DIFF. A quorum now matches, so broadcast resumes in epoch 2.</source>
+        <translation>S2 只发送了缺少的 1.3，这叫 DIFF（差异同步）。过半服务器已经一致，消息广播在 epoch 2 继续。</translation>
+    </message>
+    <message>
+        <source>Suppose that S3 comes back. Only its log has 1.4, which creates /c. What will happen to 1.4?</source>
+        <translation>假设 S3 回来了。只有它的日志里有创建 /c 的 1.4。1.4 会怎样？</translation>
+    </message>
+    <message>
+        <source>All servers get it</source>
+        <translation>所有服务器都得到它</translation>
+    </message>
+    <message>
+        <source>the link never breaks, so 1.4 is in the new leader&apos;s log</source>
+        <translation>链路没有断，所以新 leader 的日志里有 1.4</translation>
+    </message>
+    <message>
+        <source>a rule is disabled, so S3 keeps writes that its leader doesn&apos;t have</source>
+        <translation>禁用一条规则，让 S3 保留 leader 没有的写入</translation>
+    </message>
+    <message>
+        <source>S3 removes it</source>
+        <translation>S3 把它删掉</translation>
+    </message>
+    <message>
+        <source>In synchronization, whose log is the one to match?</source>
+        <translation>数据同步时，以谁的日志为准？</translation>
+    </message>
+    <message>
+        <source>C1 never got an OK for /c. If 1.4 had reached S2, the new leader would have committed it: see lesson 9.</source>
+        <translation>C1 从未收到 /c 的 OK。如果 1.4 到达了 S2，新 leader 就会提交它，见第 9 课。</translation>
+    </message>
+    <message>
+        <source>Find out: turn S3 on.</source>
+        <translation>试试看：打开 S3。</translation>
+    </message>
+    <message>
+        <source>S3 removes 1.4, because the new leader doesn&apos;t have it. Cutting off a log&apos;s end is a TRUNC.</source>
+        <translation>S3 删掉了 1.4，因为新 leader 没有它。截掉日志的末尾，这叫 TRUNC（回滚同步）。</translation>
+    </message>
+    <message>
+        <source>Had 1.4 reached S2, it would have survived: a new leader commits everything in its own log.</source>
+        <translation>假如 1.4 到达过 S2，它就会保留下来：新 leader 会提交自己日志里的全部事务。</translation>
+    </message>
+    <message>
+        <source>Writes go on, but S1&apos;s disk breaks, and is replaced with an empty one. Turn S1 on.</source>
+        <translation>写入在继续，但 S1 的磁盘坏了，换上了一块空盘。请打开 S1。</translation>
+    </message>
+    <message>
+        <source>A server that is empty, or far behind, gets a snapshot, a copy of the whole tree: a SNAP.</source>
+        <translation>没有数据或落后太多的服务器会收到快照，即整棵数据树的拷贝。这叫 SNAP（全量同步）。</translation>
+    </message>
+    <message>
+        <source>All replicas get a write, in the same order, or none keeps it. Hence ZAB: ZooKeeper Atomic Broadcast.</source>
+        <translation>一次写入，要么所有副本按相同顺序得到，要么谁都不保留。ZAB 因此得名：ZooKeeper 原子广播。</translation>
+    </message>
+    <message>
+        <source>ZAB makes two promises: a committed write (/b) survives crashes, and a discarded one (/c) never returns.</source>
+        <translation>ZAB 有两个保证：已提交的写入（/b）不会因崩溃而丢失，被丢弃的写入（/c）不会再出现。</translation>
     </message>
 </context>
 <context>
@@ -19793,7 +21049,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>fencing token %1</source>
-        <translation>fencing 令牌 %1</translation>
+        <translation>防护令牌 %1</translation>
     </message>
     <message>
         <source>Now</source>
@@ -24532,6 +25788,18 @@ Screenshots: %1, saved in %2</source>
         <source>Another client joins the election</source>
         <translation>再让一个客户端参加选举</translation>
     </message>
+    <message>
+        <source>Try a real ZooKeeper</source>
+        <translation>试用真实的 ZooKeeper</translation>
+    </message>
+    <message>
+        <source>The second hour</source>
+        <translation>第二个小时</translation>
+    </message>
+    <message>
+        <source>Starts or continues the path through ZAB, elections, real commands, and CAP</source>
+        <translation>开始或继续学习 ZAB、选举、真实命令和 CAP</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -25665,6 +26933,21 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The program keeps running, but the rest of that callback is skipped.</source>
         <translation>程序会继续运行，但该回调的其余部分不会执行。</translation>
+    </message>
+</context>
+<context>
+    <name>Terminal</name>
+    <message>
+        <source>%1&apos;s EventThread prints: %2</source>
+        <translation>%1 的 EventThread 输出：%2</translation>
+    </message>
+    <message>
+        <source>%1 prints: %2</source>
+        <translation>%1 输出：%2</translation>
+    </message>
+    <message>
+        <source>In zkCli, write: %1</source>
+        <translation>在 zkCli 中应写作：%1</translation>
     </message>
 </context>
 <context>
@@ -28325,10 +29608,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的旧会话过期了，它没有临时节点。</translation>
     </message>
     <message>
-        <source>%1&apos;s old session expired, so %2 was deleted.</source>
-        <translation>%1 的旧会话过期了，因此 %2 被删除。</translation>
-    </message>
-    <message>
         <source>%1&apos;s old session expired, so its znode under %2 was deleted.</source>
         <translation>%1 的旧会话过期了，因此它在 %2 下的节点被删除。</translation>
     </message>
@@ -29220,6 +30499,10 @@ Screenshots: %1, saved in %2</source>
         <source>%2 could not finish a request that %1 had sent, and pings wait behind it, so %1 gave up after %3 of silence.</source>
         <translation>%2 无法完成 %1 已发出的一个请求，而 ping 排在这个请求后面，所以 %1 等了 %3 仍没有消息，就放弃了。</translation>
     </message>
+    <message>
+        <source>%1&apos;s old session expired, so the %2 that it had created was deleted.</source>
+        <translation>%1 的旧会话已过期，所以它当时创建的 %2 已被删除。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -29492,7 +30775,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>clients keep a copy of the list</source>
-        <translation>客户端缓存列表</translation>
+        <translation>客户端自己保存一份列表</translation>
     </message>
     <message>
         <source>updated by watches</source>
@@ -29635,16 +30918,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 日志中的 %1</translation>
     </message>
     <message>
-        <source>applied</source>
-        <translation>已应用</translation>
-    </message>
-    <message>
         <source>on disk</source>
         <translation>已落盘</translation>
-    </message>
-    <message>
-        <source>writing</source>
-        <translation>写盘中</translation>
     </message>
     <message>
         <source>a znode that is not shown</source>
@@ -30221,10 +31496,6 @@ Screenshots: %1, saved in %2</source>
         <translation>给 %1 的最近一次应答</translation>
     </message>
     <message>
-        <source>Application</source>
-        <translation>应用程序</translation>
-    </message>
-    <message>
         <source>last reply:</source>
         <translation>最近的应答：</translation>
     </message>
@@ -30515,11 +31786,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>CAP</source>
         <translation>CAP</translation>
-    </message>
-    <message>
-        <source>old %1/%2, new %3/%4</source>
-        <comment>ACKs of ACKs needed, in the old and the new server list</comment>
-        <translation>旧 %1/%2，新 %3/%4</translation>
     </message>
     <message>
         <source>ACK for %1 from %2</source>
@@ -31048,10 +32314,6 @@ Screenshots: %1, saved in %2</source>
         <translation>未提交，不对外提供</translation>
     </message>
     <message>
-        <source>a token is its znode&apos;s zxid, as epoch:counter</source>
-        <translation>令牌就是其 znode 的 zxid，写作 epoch:counter</translation>
-    </message>
-    <message>
         <source>No client holds or waits for a lock. Click Lock to add one.</source>
         <translation>没有客户端持有或等待锁。单击“加锁”可添加一个。</translation>
     </message>
@@ -31174,10 +32436,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1&apos;s snapshot</source>
         <translation>%1 的快照</translation>
-    </message>
-    <message>
-        <source>error record</source>
-        <translation>错误记录</translation>
     </message>
     <message>
         <source>Click to go to this point in the run.</source>
@@ -32050,11 +33308,6 @@ Screenshots: %1, saved in %2</source>
         <translation>保存中</translation>
     </message>
     <message>
-        <source>watch %1</source>
-        <comment>a request</comment>
-        <translation>监听 %1</translation>
-    </message>
-    <message>
         <source>still here</source>
         <translation>我还在</translation>
     </message>
@@ -32092,24 +33345,8 @@ Screenshots: %1, saved in %2</source>
         <translation>创建 %1</translation>
     </message>
     <message>
-        <source>set %1</source>
-        <translation>修改 %1</translation>
-    </message>
-    <message>
         <source>delete %1</source>
         <translation>删除 %1</translation>
-    </message>
-    <message>
-        <source>read %1</source>
-        <translation>读取 %1</translation>
-    </message>
-    <message>
-        <source>look for %1</source>
-        <translation>查找 %1</translation>
-    </message>
-    <message>
-        <source>list %1</source>
-        <translation>列出 %1</translation>
     </message>
     <message>
         <source>it exists</source>
@@ -32211,6 +33448,146 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>notified: %1</source>
         <translation>收到通知：%1</translation>
+    </message>
+    <message>
+        <source>the call failed</source>
+        <translation>调用失败</translation>
+    </message>
+    <message>
+        <source>Got a list</source>
+        <translation>得到了列表</translation>
+    </message>
+    <message>
+        <source>Own copy</source>
+        <translation>自己保存的列表</translation>
+    </message>
+    <message>
+        <source>provider at %1</source>
+        <translation>提供者：%1</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Discovery</source>
+        <translation>发现</translation>
+    </message>
+    <message>
+        <source>Broadcast</source>
+        <translation>消息广播</translation>
+    </message>
+    <message>
+        <source>my last epoch</source>
+        <translation>我的 epoch</translation>
+    </message>
+    <message>
+        <source>the new epoch</source>
+        <translation>新的 epoch</translation>
+    </message>
+    <message>
+        <source>epoch accepted</source>
+        <translation>已接受 epoch</translation>
+    </message>
+    <message>
+        <source>please confirm</source>
+        <translation>请确认</translation>
+    </message>
+    <message>
+        <source>start serving</source>
+        <translation>开始服务</translation>
+    </message>
+    <message>
+        <source>Votes received from</source>
+        <translation>收到的选票来自</translation>
+    </message>
+    <message>
+        <source>A rule is disabled.</source>
+        <translation>有一条规则已关闭。</translation>
+    </message>
+    <message>
+        <source>A guarantee is violated.</source>
+        <translation>一项保证被违反了。</translation>
+    </message>
+    <message>
+        <source>refused write</source>
+        <translation>被拒绝的写入</translation>
+    </message>
+    <message>
+        <source>sets %1</source>
+        <translation>修改 %1</translation>
+    </message>
+    <message>
+        <source>get %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>checks %1</source>
+        <translation>查看 %1</translation>
+    </message>
+    <message>
+        <source>lists %1</source>
+        <translation>列出 %1</translation>
+    </message>
+    <message>
+        <source>last write: %1</source>
+        <translation>上次写入：%1</translation>
+    </message>
+    <message>
+        <source>a token is its znode&apos;s zxid</source>
+        <translation>令牌就是其 znode 的 zxid</translation>
+    </message>
+    <message>
+        <source>copied data</source>
+        <translation>复制来的数据</translation>
+    </message>
+    <message>
+        <source>create %1 %2</source>
+        <translation>创建 %1 = %2</translation>
+    </message>
+    <message>
+        <source>set %1 %2</source>
+        <translation>修改 %1 = %2</translation>
+    </message>
+    <message>
+        <source>broadcast</source>
+        <translation>消息广播</translation>
+    </message>
+    <message>
+        <source>crash recovery</source>
+        <translation>崩溃恢复</translation>
+    </message>
+    <message>
+        <source>recovery</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Main thread</source>
+        <translation>主线程</translation>
+    </message>
+    <message>
+        <source>last received:</source>
+        <translation>最近收到：</translation>
+    </message>
+    <message>
+        <source>registered</source>
+        <translation>已注册</translation>
+    </message>
+    <message>
+        <source>triggered</source>
+        <translation>已触发</translation>
+    </message>
+    <message>
+        <source>called</source>
+        <translation>已回调</translation>
+    </message>
+    <message>
+        <source>sends heartbeats · timeout: %1</source>
+        <translation>发送心跳 · 超时时间：%1</translation>
+    </message>
+    <message>
+        <source>old list %1; new list %2</source>
+        <translation>旧列表%1；新列表%2</translation>
     </message>
 </context>
 <context>
@@ -35559,6 +36936,18 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>Source code</source>
         <translation>源码</translation>
     </message>
+    <message>
+        <source>The full explanation uses details that this lesson leaves out.</source>
+        <translation>完整的解释要用到本课省略的细节。</translation>
+    </message>
+    <message>
+        <source>Show everything</source>
+        <translation>显示全部</translation>
+    </message>
+    <message>
+        <source>That violates this guarantee:</source>
+        <translation>这违反了下面这条保证：</translation>
+    </message>
 </context>
 <context>
     <name>zab::DocumentActions</name>
@@ -36337,21 +37726,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::StudyPath</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>This is your own experiment, so ZabLab shows everything. The lesson is waiting where you left it.</source>
-        <translation>这是你自己的实验，所以 ZabLab 显示了全部内容。课程还停在你离开的地方。</translation>
-    </message>
-    <message>
-        <source>Back to lesson</source>
-        <translation>回到课程</translation>
-    </message>
-</context>
-<context>
     <name>zab::FrameButton</name>
     <message>
         <source>Close</source>
@@ -36697,12 +38071,24 @@ S%1 多一次写入</translation>
         <translation>第 %1 站（共 %2 站）：%3</translation>
     </message>
     <message>
-        <source>The first hour  ✓</source>
-        <translation>第一个小时  ✓</translation>
-    </message>
-    <message>
         <source>See what you have learned</source>
         <translation>看看你学到了什么</translation>
+    </message>
+    <message>
+        <source>Both hours  ✓</source>
+        <translation>两个小时都已学完  ✓</translation>
+    </message>
+    <message>
+        <source>Continue the second hour</source>
+        <translation>继续第二个小时</translation>
+    </message>
+    <message>
+        <source>Next: the second hour</source>
+        <translation>接下来：第二个小时</translation>
+    </message>
+    <message>
+        <source>From ZAB to CAP: %1 stops, about %2 minutes</source>
+        <translation>从 ZAB 到 CAP：共 %1 站，约 %2 分钟</translation>
     </message>
 </context>
 <context>
@@ -36949,6 +38335,10 @@ S%1 多一次写入</translation>
         <source>this item is different in the other branch</source>
         <translation>此处与另一个分支不同</translation>
     </message>
+    <message>
+        <source>Log entries (one color for each epoch)</source>
+        <translation>日志条目（每个 epoch 一种颜色）</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonDraft</name>
@@ -37077,10 +38467,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Real ZooKeeper bugs</source>
         <translation>ZooKeeper 的真实缺陷</translation>
-    </message>
-    <message>
-        <source>%1. %2  ✓</source>
-        <translation>%1. %2  ✓</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -37287,6 +38673,37 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::LessonTerminal</name>
+    <message>
+        <source>Command for %1</source>
+        <translation>%1 的命令</translation>
+    </message>
+    <message>
+        <source>Console output</source>
+        <translation>控制台输出</translation>
+    </message>
+    <message>
+        <source>Type: %1</source>
+        <translation>请输入：%1</translation>
+    </message>
+    <message>
+        <source>Type here, or let Next type it</source>
+        <translation>在这里输入，或让“下一步”替你输入</translation>
+    </message>
+    <message>
+        <source>Commands: create ls get set stat delete close</source>
+        <translation>命令：create ls get set stat delete close</translation>
+    </message>
+    <message>
+        <source>To go on, type: %1</source>
+        <translation>要继续，请输入：%1</translation>
+    </message>
+    <message>
+        <source>Or press Enter again to try your own.</source>
+        <translation>或再按一次回车，试试你自己的命令。</translation>
+    </message>
+</context>
+<context>
     <name>zab::LinkReader</name>
     <message>
         <source>This link is damaged or out of date: there is no lesson “%1”.</source>
@@ -37470,20 +38887,32 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::PathEndPage</name>
     <message>
-        <source>That was the first hour. Here is what you know now.</source>
-        <translation>第一个小时结束了。这些是你学到的。</translation>
-    </message>
-    <message>
         <source>Try a challenge</source>
         <translation>试一个挑战</translation>
     </message>
     <message>
-        <source>More lessons</source>
-        <translation>更多课程</translation>
-    </message>
-    <message>
         <source>Start again</source>
         <translation>从头再来</translation>
+    </message>
+    <message>
+        <source>That was the first hour. Here is what to remember.</source>
+        <translation>第一个小时结束了。请记住这些要点。</translation>
+    </message>
+    <message>
+        <source>That was the second hour. Here is what to remember.</source>
+        <translation>第二个小时结束了。请记住这些要点。</translation>
+    </message>
+    <message>
+        <source>Second hour (about %1 minutes)</source>
+        <translation>第二个小时（约 %1 分钟）</translation>
+    </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
+    <message>
+        <source>Retry missed questions (%1)</source>
+        <translation>重做错题（%1）</translation>
     </message>
 </context>
 <context>
@@ -37609,6 +39038,133 @@ S%1 多一次写入</translation>
     <message>
         <source>This page requires JavaScript.</source>
         <translation>此页面需要 JavaScript。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PlainNarrator</name>
+    <message>
+        <source>%1 still has a quorum, and remains the leader.</source>
+        <translation>%1 仍有过半服务器支持，继续担任 leader。</translation>
+    </message>
+    <message>
+        <source>Saving a write on %1 now takes %2.</source>
+        <translation>现在 %1 保存一次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 proposed the write to %2.</source>
+        <translation>%1 提议了对 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 saved the write to %2 on its disk.</source>
+        <translation>%1 把对 %2 的写入保存到了磁盘上。</translation>
+    </message>
+    <message>
+        <source>%1 applied the write to %2.</source>
+        <translation>%1 应用了对 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 began to save the write to %2.</source>
+        <translation>%1 开始保存对 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 committed the write to %2, because a quorum had acknowledged it.</source>
+        <translation>过半服务器已确认，所以 %1 提交了对 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 counted the ACKs for %2: %3 so far, %4 needed.</source>
+        <translation>%1 统计了 %2 的 ACK：已有 %3 个，需要 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 got its reply.</source>
+        <translation>%1 收到了应答。</translation>
+    </message>
+    <message>
+        <source>%1 was refused, because %2 already existed.</source>
+        <translation>%2 已经存在，所以 %1 被拒绝了。</translation>
+    </message>
+    <message>
+        <source>%1 was told that a znode in that path did not exist.</source>
+        <translation>%1 得知该路径上有一个 znode 不存在。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection, and got no reply.</source>
+        <translation>%1 的连接断了，没有收到应答。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request failed.</source>
+        <translation>%1 的请求失败了。</translation>
+    </message>
+    <message>
+        <source>%1 preferred %2 to %3. Their data was the same, so the larger id won.</source>
+        <translation>%1 选了 %2 而不是 %3：两者的数据相同，所以 myid 大的胜出。</translation>
+    </message>
+    <message>
+        <source>%1 preferred %2 to %3, because %2 had the newer history.</source>
+        <translation>%1 选了 %2 而不是 %3，因为 %2 的历史更新。</translation>
+    </message>
+    <message>
+        <source>%1 replied from its own tree.</source>
+        <translation>%1 用自己的数据树作了应答。</translation>
+    </message>
+    <message>
+        <source>%1 brought %2 up to date.</source>
+        <translation>%1 让 %2 追上了进度。</translation>
+    </message>
+    <message>
+        <source>%1 told %2 to drop the writes that %1 did not have.</source>
+        <translation>%1 让 %2 丢弃 %1 没有的写入。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader.</source>
+        <translation>%1 成为了 leader。</translation>
+    </message>
+    <message>
+        <source>A watch on %2 fired, so %1 notified %3.</source>
+        <translation>%2 上的监听被触发，所以 %1 通知了 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch told it of the change.</source>
+        <translation>%1 通过监听得知了这次变化。</translation>
+    </message>
+    <message>
+        <source>That used the watch up.</source>
+        <translation>这个监听就此失效。</translation>
+    </message>
+    <message>
+        <source>No ZooKeeper server is running.</source>
+        <translation>没有一台 ZooKeeper 服务器在运行。</translation>
+    </message>
+    <message>
+        <source>Without a quorum, ZooKeeper serves no client.</source>
+        <translation>服务器未过半，ZooKeeper 不为任何客户端服务。</translation>
+    </message>
+    <message>
+        <source>There is no leader yet.</source>
+        <translation>现在还没有 leader。</translation>
+    </message>
+    <message>
+        <source>A quorum has elected %1 as the leader.</source>
+        <translation>过半服务器选出 %1 担任 leader。</translation>
+    </message>
+    <message>
+        <source>%1 has no reply yet.</source>
+        <translation>%1 还没有收到应答。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session has expired.</source>
+        <translation>%1 的会话已过期。</translation>
+    </message>
+    <message>
+        <source>%1 is now connected to %2.</source>
+        <translation>%1 现在连上了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its connection.</source>
+        <translation>%1 的连接断了。</translation>
+    </message>
+    <message>
+        <source>%1 now holds the lock.</source>
+        <translation>现在 %1 持有锁。</translation>
     </message>
 </context>
 <context>
@@ -38445,6 +40001,18 @@ S%1 多一次写入</translation>
         <source>This is a real ensemble. ZabLab only shows it and cannot change it.</source>
         <translation>这是真实的集群。ZabLab 只能显示它，不能改变它。</translation>
     </message>
+    <message>
+        <source>This is an experiment. The lesson is waiting where you left it.</source>
+        <translation>这是一次实验。课程还停在你离开的地方。</translation>
+    </message>
+    <message>
+        <source>Playing…</source>
+        <translation>播放中…</translation>
+    </message>
+    <message>
+        <source>Resume the lesson</source>
+        <translation>继续上课</translation>
+    </message>
 </context>
 <context>
     <name>zab::Scrubber</name>
@@ -39111,6 +40679,21 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     <message>
         <source>Watch what happens, or click Next again to skip to the result.</source>
         <translation>看看会发生什么，或再次单击“下一步”直接跳到结果。</translation>
+    </message>
+    <message>
+        <source>Watch what happens. The answer comes by itself.</source>
+        <translation>先看看会发生什么，答案会自动出现。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::StudyPath</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Question %1 of %2</source>
+        <translation>第 %1 题（共 %2 题）</translation>
     </message>
 </context>
 <context>
