@@ -116,10 +116,11 @@ private slots:
         QVERIFY(textOf(sceneOf(ViewKind::Logs, servingAfter(3, "crash S1\n", "phases"))).contains("broadcast"));
     }
 
-    void heartbeatsAppearWithTheTimeouts() {
+    void heartbeatsAppearOnlyInALessonOnZab() {
         const std::string lines = "cut S1-S3\nrun 2s\n";
-        QVERIFY(textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets timeouts"))).contains("PING"));
-        QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets"))).contains("PING"));
+        QVERIFY(textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets zxids phases timeouts")))
+                    .contains("PING"));
+        QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets timeouts"))).contains("PING"));
     }
 
     void aCardStillNamesAZnodeThatWasTruncated() {

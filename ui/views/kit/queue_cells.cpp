@@ -109,9 +109,9 @@ bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to) {
     std::vector<const PacketView*> messages;
     for (const PacketView& packet : in.cluster.packets) {
-        // A lesson that shows the servers' timeouts also shows the heartbeats that reset them.
+        // A lesson on ZAB's modes shows the heartbeats, because their timeout ends the broadcast mode.
         const bool isHeartbeat =
-            packet.type == MessageType::Ping && in.isPlain() && in.shows(Detail::Timeouts) && in.shows(Detail::Packets);
+            packet.type == MessageType::Ping && in.isPlain() && in.shows(Detail::Timeouts) && in.shows(Detail::Phases);
         const bool isHidden = packet.type == MessageType::Notification || (!isHeartbeat && !isShownPacket(in, packet));
         if (packet.from == from && packet.to == to && !isHidden) messages.push_back(&packet);
     }
