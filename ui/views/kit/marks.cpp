@@ -186,7 +186,7 @@ void showInvitation(StageScene& scene, const Command& invited, const Theme& them
     if (button == scene.things.end()) return;
     ShapeGroup halo = ringAround(*button, "invited ", theme.color(Ink::Looking), scene.scale);
     Shape& shape = halo.shapes.front();
-    const double gap = 8 * scene.scale;
+    const double gap = std::min(8 * scene.scale, button->bounds.height() / 4);
     shape.rect = button->bounds.adjusted(-gap, -gap, gap, gap);
     shape.radius = shape.rect.height() / 2;
     shape.fill = mixed(theme.color(Ink::Surface), theme.color(Ink::Looking), 0.6);
