@@ -31,6 +31,15 @@ inBrowsers((test) => {
         await tab.until((state) => state.step > 0);
     });
 
+    test("a student types a story's command without a click", async (visit) => {
+        const tab = await visit.open("#lesson=registry&step=2");
+        const before = await tab.until((state) => state.caption.endsWith("create /shops"));
+        await tab.page.keyboard.type("create /shops");
+        await tab.press("Enter");
+        await tab.until((state) => state.lessonStep === before.lessonStep + 1);
+        await tab.shows("Created /shops");
+    });
+
     test("a dense screen gets all its pixels", async (visit) => {
         const tab = await visit.open("#lesson=1", { viewport: { deviceScaleFactor: 2 } });
         const width = await tab.page.$eval(">>> canvas", (canvas) => canvas.width);
