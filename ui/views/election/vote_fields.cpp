@@ -25,14 +25,13 @@ bool isVoteField(std::optional<VoteComparison::Field> field, std::size_t index) 
 
 /// The order of the fields is told only once two votes have met, because a lesson asks about it.
 void drawVoteFieldHead(Canvas& canvas, const ViewInput& in, const ElectionRace& race, std::size_t field,
-                       const QRectF& head) {
+                       const QString& verdict, const QRectF& head) {
     const bool isOnlyField = !isShownVoteField(in, 0) && !isShownVoteField(in, 1);
     const QString name = QLatin1String(isOnlyField ? "id" : kVoteFieldNames.at(field));
     const bool isOrdered = std::ranges::any_of(race.candidates, [](const auto& one) { return one.second.isBest; });
     const bool isMarked = isVoteField(race.decides, field), hasTwoLines = head.height() >= 2.2;
     Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(isMarked ? Ink::Text : Ink::TextSoft)};
     if (head.width() < 4.4) type.size = TextSize::Small;
-    const QString& verdict = race.verdicts.at(field);
     const double top = hasTwoLines && verdict.isEmpty() ? head.height() - 1.3 : 0.05;
     const bool hasNumber = isOrdered && head.width() >= 4 && !in.isPlain();
     canvas.text(lineOf(head, top, 1.2), {hasNumber ? QStringLiteral("%1. %2").arg(field + 1).arg(name) : name, name},
@@ -83,6 +82,24 @@ bool showsVoteFields(const ElectionRace& race, const ServerView& server, bool ha
     return candidacy.has && (candidacy.isRival || !hasRace || isBystanderIn(race, candidacy, server));
 }
 
+/// "Equal" speaks only of the rivals, so it names them if a bystander's row has another number.
+QString verdictOnColumn(const ViewInput& in, const ElectionRace& race, std::size_t field) {
+    QStringList rivals;
+    std::set<QString> ofRivals, ofAll;
+    for (const auto& [id, candidacy] : race.candidates) {
+        const ServerView* server = in.server(id);
+        const std::optional<VoteView> vote = candidacy.has;
+        if (!server || !vote || !showsVoteFields(race, *server, true)) continue;
+        const QString text = voteFieldText(*vote, field, in.cluster.myIds);
+        ofAll.insert(text);
+        if (!candidacy.isRival) continue;
+        ofRivals.insert(text);
+        rivals << serverWord(id, in.cluster.myIds);
+    }
+    const bool isTie = race.decides && field < static_cast<std::size_t>(*race.decides) && ofRivals.size() == 1;
+    return isTie && ofAll.size() > 1 ? rivals.join(u'=') : race.verdicts.at(field);
+}
+
 /// The table is drawn column by column, but a screen reader reads it row by row.
 void describeVoteFields(Canvas& canvas, const ViewInput& in, const ElectionRace& race, const ServerRow& row,
                         ElectionZone zone) {
@@ -127,7 +144,7 @@ void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, c
             canvas.box(column.of(table), canvas.tinted(Ink::Looking));
             if (in.focus) canvas.focus();
         }
-        drawVoteFieldHead(canvas, in, race, field, column.of(roster.columnHeads));
+        drawVoteFieldHead(canvas, in, race, field, verdictOnColumn(in, race, field), column.of(roster.columnHeads));
         for (const ServerRow& row : roster.servers) {
             const Candidacy& candidacy = race.candidates.at(row.server->id);
             const bool isAside =

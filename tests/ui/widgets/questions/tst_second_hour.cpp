@@ -114,6 +114,13 @@ private slots:
         QVERIFY(stage().options().highlights.empty());
     }
 
+    void aColumnWithDifferentNumbersIsNotCalledEqual() {
+        beginAt("02-newest-history.lab");
+        goTo("S1 wins");
+        QVERIFY2(pictureTexts().contains("S1=S3") && !pictureTexts().contains("equal"),
+                 qPrintable(pictureTexts().join('|')));
+    }
+
     void aClickerTakesTheClassThroughTheSecondHour() {
         beginAt("story-zab.lab");
         playAtFullSpeed();
