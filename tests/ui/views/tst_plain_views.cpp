@@ -230,6 +230,12 @@ private slots:
             QVERIFY2(full.find({.kind = HitKind::Term, .path = term}), term);
     }
 
+    void theDiscoveryPhaseShowsOnlyTheNewEpoch() {
+        const QString text =
+            textOf(sceneOf(ViewKind::Election, captionsOf(*courseLessonOf("story-election.lab")).at(8), kPhoneSize));
+        QVERIFY2(text.contains("epoch 5") && !text.contains("4.7"), qPrintable(text));
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

@@ -16,7 +16,7 @@
 namespace zab {
 namespace {
 
-/// Only the width and the number of voters decide, so nothing moves from step to step.
+/// Only the width, the number of voters and the shown details decide, so nothing moves from vote to vote.
 struct ElectionZones {
     ElectionZone fields, messages, received, tally;
     ServerIds voters;
@@ -29,7 +29,14 @@ struct ElectionZones {
     }
 };
 
-ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster) {
+/// While servers join their leader, a newcomer would see the old epoch of their votes beside the new one.
+bool showsVoteTable(const ViewInput& in, const ElectionRace& race) {
+    if (!showsTextbookPhases(in) || !in.shows(Detail::Sync) || race.isVoting || race.decides) return true;
+    const std::optional<Phase> phase = phaseOfEnsemble(in.cluster);
+    return phase != Phase::Discovery && phase != Phase::Synchronization;
+}
+
+ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster, bool hasTable) {
     constexpr double kNarrowestBallot = 1.05, kWidestBallot = 3.3, kLeastForArrows = 5;
     ElectionZones zones;
     for (const ServerView& server : in.cluster.servers)
@@ -37,7 +44,8 @@ ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster) {
     const QRectF& lanes = roster.lanes;
     const double width = lanes.width(), count = std::max<double>(1, std::ssize(zones.voters));
     const bool isWide = width >= 54;
-    const double fields = std::clamp(width * 0.27, 9.6, 15.0) * shareOfVoteFields(in), rest = width - fields;
+    const double fields = hasTable ? std::clamp(width * 0.27, 9.6, 15.0) * shareOfVoteFields(in) : 0;
+    const double rest = width - fields;
     double tally = isWide ? 12.2 : 6.2;
     const double pitch = std::clamp((rest - tally - (isWide ? 19 : 10.5)) / count, 1.7, kWidestBallot);
     double received = std::min(pitch * count, rest - tally - 0.6);
@@ -186,14 +194,15 @@ void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
         return drawRequestLines(canvas, in, roster, roster.below.right());
     }
     const ElectionRace race = electionRaceOf(in);
-    const ElectionZones zones = electionZonesOf(in, roster);
+    const bool hasTable = showsVoteTable(in, race);
+    const ElectionZones zones = electionZonesOf(in, roster, hasTable);
     drawHeading(canvas, roster.title, ViewText::tr("Election"),
                 race.round && in.shows(Detail::Rounds) ? ViewText::tr("round %1").arg(*race.round) : QString(),
                 "election");
     if (in.cluster.isReal()) drawObservedElectionHeading(canvas, in, roster.heading);
     else if (showsTextbookPhases(in)) drawPhaseStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     else if (in.shows(Detail::Sync)) drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
-    drawVoteFields(canvas, in, roster, race, zones.fields);
+    if (hasTable) drawVoteFields(canvas, in, roster, race, zones.fields);
     const bool hasVotes = drawElectionOutcomes(canvas, in, roster, race, zones);
     if (zones.messages.width > 0) drawElectionMessages(canvas, in, roster, race, hasVotes, zones.messages);
     drawRequestLines(canvas, in, roster, roster.below.right());
