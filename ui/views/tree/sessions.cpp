@@ -212,14 +212,16 @@ std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerVi
         for (const RecipePartView& part : recipe.parts) involved.insert(part.client);
     for (const auto& [path, watchers] : spent)
         for (const auto& [client, server] : watchers.first) involved.insert(client);
-    if (in.isPlain()) involved.insert(in.options.opened.begin(), in.options.opened.end());
     for (const ClientView* client : {requestedClient(in), notifiedClient(in)})
         if (client) involved.insert(client->id);
     std::vector<const ClientView*> clients;
-    for (const ClientView& client : in.cluster.clients)
-        if (isOnStage(client) && (involved.contains(client.id) || in.cluster.traffic.has(client.id) ||
-                                  !client.watches.empty() || hasSessionAtTree(in, shown, client)))
-            clients.push_back(&client);
+    for (const ClientView& client : in.cluster.clients) {
+        // A client that a lesson names keeps its place even after it has closed, so that no other card moves.
+        const bool isNamed = in.isPlain() && std::ranges::count(in.options.opened, client.id) > 0;
+        const bool isAtTree = involved.contains(client.id) || in.cluster.traffic.has(client.id) ||
+                              !client.watches.empty() || hasSessionAtTree(in, shown, client);
+        if (isNamed || (isOnStage(client) && isAtTree)) clients.push_back(&client);
+    }
     const auto isOld = [&in](const std::string& path) { return isLeftOver(in, path); };
     std::erase_if(clients, [&](const ClientView* client) {
         const bool isAskedFor = in.cluster.experiment.participants.has(client->id) || client == requestedClient(in) ||

@@ -201,8 +201,10 @@ TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerVie
     QSizeF forRows = area.size();
     for (const std::string& path : active)
         forRows.rheight() -= static_cast<double>(watchesOn(in.cluster, spent, path).size()) * kWatchBandHeight;
-    layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows),
-                               leftOverRecipes(in));
+    QSize room = znodesThatFit(layout, forRows);
+    // A lesson speaks of the children of its znode, so even a phone does not fold the first two.
+    if (in.isPlain()) room = room.expandedTo({2, 2});
+    layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, room, leftOverRecipes(in));
     for (const OutlineItem& item : layout.outline.items)
         layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, spent, item.path));
     // Under traffic, the size that fits would change with every znode that comes or goes.

@@ -138,6 +138,9 @@ private slots:
             if (caption().contains("cZxid")) expectInSight("cZxid = 0x100000004");
             if (caption().contains("dataVersion")) expectInSight("dataVersion = 0");
             if (caption().contains("WatchedEvent")) expectInSight("path:/shops");
+            const QString picture = pictureTexts().join('|');
+            QVERIFY2(progress().beat < 5 || (picture.contains("|two") && !picture.contains(" more ")),
+                     qPrintable(picture));
         });
         QVERIFY(terminal().isHidden());
     }
