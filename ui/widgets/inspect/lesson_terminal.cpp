@@ -224,7 +224,9 @@ void LessonTerminal::enter() {
         m_driver.start(*invocation, false, m_own.client);
     }
     refresh();
-    if (!m_help.isEmpty()) m_shell.messages.announce(m_output->toPlainText());
+    if (m_help.isEmpty()) return;
+    m_input->selectAll();  // Typing the command again replaces the mistake.
+    m_shell.messages.announce(m_output->toPlainText());
 }
 
 QList<TerminalLine> LessonTerminal::helpFor(const QString& line,

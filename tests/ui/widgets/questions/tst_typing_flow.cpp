@@ -78,7 +78,6 @@ private slots:
             QCOMPARE(input().text(), line);
             QCOMPARE(m_window->feed().trace().size(), events);
             QCOMPARE(stage().geometry(), picture);
-            press(Qt::Key_Escape);
         }
         enter("create /shops/one 'host1:80' -e");
         expect("Created /shops/one");
