@@ -5,6 +5,7 @@
 #include "engine/script/zkcli/input.h"
 #include "engine/simulator/world/click.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/detour.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
@@ -102,6 +103,14 @@ bool LessonTerminal::isInvited() const { return m_shell.progress().invites && wa
 
 bool LessonTerminal::isInBranch() const { return m_shell.progress().branch.parent != BranchInfo::kNone; }
 
+const Command* LessonTerminal::awaited() const { return isOnDetour(m_shell) && m_invited ? &*m_invited : nullptr; }
+
+void LessonTerminal::followInvitation() {
+    if (isInBranch() || m_shell.bench.feed.waits()) return;
+    m_invited = isInvited() ? m_shell.progress().nextClick : std::nullopt;
+    if (std::exchange(m_resumes, false) && m_invited) m_shell.bench.client.post(PlayToCaption{});
+}
+
 ClientId LessonTerminal::client() const {
     if (const Command* next = wanted()) return typistOf(*next);
     const ClusterView& view = *m_shell.bench.feed.view();
@@ -128,6 +137,7 @@ void LessonTerminal::refresh() {
         else qApp->removeEventFilter(this);
     }
     if (isHidden()) return;
+    followInvitation();
     if (const Place now = place(); std::exchange(m_place, now) != now && !isBusy()) {
         m_own = {};
         m_help.clear();
@@ -167,6 +177,8 @@ void LessonTerminal::applyLayout() {
 
 // The line repeats a command that the caption shows, because "ls" looks like "Is" in the caption's font.
 QString LessonTerminal::placeholder() const {
+    if (const Command* command = awaited())
+        return tr("To go on, type: %1").arg(QString::fromStdString(zkcli::lineOf(*command)));
     if (!isInvited()) return {};
     const QString line = QString::fromStdString(zkcli::lineOf(*wanted()));
     const bool isShown = !line.isEmpty() && m_shell.part<CaptionBar>().caption().contains(line);
@@ -214,6 +226,11 @@ void LessonTerminal::enter() {
     if (invocation && wanted() && zkcli::means(*invocation, *wanted())) {
         leave();
         return m_shell.actions.action("run.next").trigger();
+    }
+    if (invocation && awaited() && zkcli::means(*invocation, *awaited())) {
+        leave();
+        m_resumes = true;
+        return m_shell.actions.action("branch.back").trigger();
     }
     m_help = helpFor(line, invocation);
     m_doubted = line;

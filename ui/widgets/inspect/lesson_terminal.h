@@ -43,6 +43,9 @@ private:
     const Command* wanted() const;
     bool isInvited() const;
     bool isInBranch() const;
+    /// During an experiment, returns the command for which the lesson waits, or else nullptr.
+    const Command* awaited() const;
+    void followInvitation();
     ClientId client() const;
 
     void followDriver();
@@ -66,7 +69,9 @@ private:
     QLabel* m_prompt;
     QLineEdit* m_input;
     std::shared_ptr<const Script> m_script;
-    bool m_isTyped = false;  ///< That script invites typing.
+    bool m_isTyped = false;            ///< That script invites typing.
+    std::optional<Command> m_invited;  ///< The lesson asked for this at its last caption that was shown.
+    bool m_resumes = false;            ///< The student has typed that command, and the lesson is coming back.
     Place m_place;
     QList<TerminalLine> m_help, m_shown;
     QString m_doubted;        ///< This line got help. If it is valid and is entered again, it runs.

@@ -101,6 +101,17 @@ private slots:
         expect("NodeChildrenChanged");
     }
 
+    void theAwaitedCommandEndsAnExperiment() {
+        begin();
+        goTo("create -e");
+        const int asked = progress().beat;
+        enter("ls /");
+        QVERIFY(input().placeholderText().endsWith("create -e /shops/one host1:80"));
+        enter("create -e /shops/one host1:80");
+        QCOMPARE(progress().branch.id, BranchInfo::kLesson);
+        QCOMPARE(progress().beat, asked + 1);
+    }
+
     void aSlipRunsIfTheStudentInsists() {
         begin();
         goTo("get /shops/one");
