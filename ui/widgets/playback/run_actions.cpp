@@ -16,7 +16,8 @@ QString labelOfNextButton(Shell& shell) {
     if (progress.playing && shell.mode.layout().isQuiet) return RunActions::tr("Playing…");
     if (isAtEndOfDetour(shell)) return RunActions::tr("Resume the lesson");
     const bool isAtQuestion = progress.asking && progress.asking->stage == Asking::Stage::Open;
-    return isAtQuestion ? RunActions::tr("Show me") : RunActions::tr("Next");
+    // A student has to choose first, so the button does not offer to show the answer.
+    return isAtQuestion && !shell.mode.state().studies() ? RunActions::tr("Show me") : RunActions::tr("Next");
 }
 
 }  // namespace
