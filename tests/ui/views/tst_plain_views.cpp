@@ -118,9 +118,9 @@ private slots:
 
     void heartbeatsAppearOnlyInALessonOnZab() {
         const std::string lines = "cut S1-S3\nrun 2s\n";
-        QVERIFY(textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets zxids phases timeouts")))
-                    .contains("PING"));
-        QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets timeouts"))).contains("PING"));
+        QVERIFY(
+            textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets zxids phases queues"))).contains("PING"));
+        QVERIFY(!textOf(sceneOf(ViewKind::Writes, servingAfter(3, lines, "packets queues timeouts"))).contains("PING"));
     }
 
     void aCardStillNamesAZnodeThatWasTruncated() {

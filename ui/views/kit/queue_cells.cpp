@@ -111,7 +111,7 @@ std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from
     for (const PacketView& packet : in.cluster.packets) {
         // A lesson on ZAB's modes shows the heartbeats, because their timeout ends the broadcast mode.
         const bool isHeartbeat =
-            packet.type == MessageType::Ping && in.isPlain() && in.shows(Detail::Timeouts) && in.shows(Detail::Phases);
+            packet.type == MessageType::Ping && in.isPlain() && in.shows(Detail::Queues) && in.shows(Detail::Phases);
         const bool isHidden = packet.type == MessageType::Notification || (!isHeartbeat && !isShownPacket(in, packet));
         if (packet.from == from && packet.to == to && !isHidden) messages.push_back(&packet);
     }
