@@ -94,19 +94,20 @@ const std::vector<CourseLesson>& courseStories() {
               QT_TRANSLATE_NOOP("Course", "ZooKeeper helps programs agree, with znodes, watches, and sessions.")),
         story("story-copies.lab", 1, 5,
               QT_TRANSLATE_NOOP("Course", "Every server keeps a copy, and the ensemble works while it has a quorum.")),
-        story("story-zab.lab", 9, 6,
-              QT_TRANSLATE_NOOP(
-                  "Course", "ZAB broadcasts writes while it has a leader, and recovers with DIFF, TRUNC, or SNAP.")),
+        story(
+            "story-zab.lab", 9, 6,
+            QT_TRANSLATE_NOOP("Course", "ZAB has two modes: broadcast, and crash recovery with DIFF, TRUNC, or SNAP.")),
         story(
             "story-election.lab", 2, 6,
             QT_TRANSLATE_NOOP(
                 "Course", "Each server adopts the best vote of its round, and waits for a quorum in its ballot box.")),
         story("story-registry.lab", 13, 8,
-              QT_TRANSLATE_NOOP("Course",
-                                "Providers create ephemeral znodes in a registry, and consumers list and watch them.")),
+              QT_TRANSLATE_NOOP(
+                  "Course", "Providers create ephemeral znodes in a registry, and consumers read and watch the list.")),
         story("story-cap.lab", 18, 6,
-              QT_TRANSLATE_NOOP("Course",
-                                "When cut off, ZooKeeper stops replying (CP), while Eureka risks an old list (AP).")),
+              QT_TRANSLATE_NOOP(
+                  "Course",
+                  "In a partition, ZooKeeper's minority stops replying (CP), while Eureka risks an old list (AP).")),
     };
     return all;
 }
