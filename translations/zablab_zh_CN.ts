@@ -1497,24 +1497,24 @@
         <translation>过半服务器确认写入已存到磁盘后，写入才会提交。leader 的磁盘也算在内。</translation>
     </message>
     <message>
-        <source>ZAB broadcasts writes while it has a leader, and recovers with DIFF, TRUNC, or SNAP.</source>
-        <translation>ZAB 在有 leader 时广播写入，崩溃恢复时用 DIFF、TRUNC 或 SNAP 同步。</translation>
-    </message>
-    <message>
         <source>Each server adopts the best vote of its round, and waits for a quorum in its ballot box.</source>
         <translation>每台服务器改投本轮最好的选票，直到自己的票箱里有过半选票一致。</translation>
     </message>
     <message>
-        <source>Providers create ephemeral znodes in a registry, and consumers list and watch them.</source>
-        <translation>服务提供者在注册中心创建临时节点，消费者列出并监听它们。</translation>
-    </message>
-    <message>
-        <source>When cut off, ZooKeeper stops replying (CP), while Eureka risks an old list (AP).</source>
-        <translation>被隔开时，ZooKeeper 停止应答（CP），Eureka 则宁可给出旧列表（AP）。</translation>
-    </message>
-    <message>
         <source>The second hour: from ZAB to CAP</source>
         <translation>第二个小时：从 ZAB 到 CAP</translation>
+    </message>
+    <message>
+        <source>ZAB has two modes: broadcast, and crash recovery with DIFF, TRUNC, or SNAP.</source>
+        <translation>ZAB 有两种模式：消息广播，以及用 DIFF、TRUNC 或 SNAP 同步数据的崩溃恢复。</translation>
+    </message>
+    <message>
+        <source>Providers create ephemeral znodes in a registry, and consumers read and watch the list.</source>
+        <translation>服务提供者在注册中心创建临时节点，消费者获取并监听子节点列表。</translation>
+    </message>
+    <message>
+        <source>In a partition, ZooKeeper&apos;s minority stops replying (CP), while Eureka risks an old list (AP).</source>
+        <translation>网络分区时，ZooKeeper 的少数派停止应答（CP），Eureka 则宁可给出旧列表（AP）。</translation>
     </message>
 </context>
 <context>
@@ -5994,10 +5994,6 @@
         <translation>消息广播</translation>
     </message>
     <message>
-        <source>ZAB&apos;s mode while it has a leader: propose a write, collect ACKs, and commit.</source>
-        <translation>有 leader 时 ZAB 的工作模式：发出提议，收集 ACK，然后提交。</translation>
-    </message>
-    <message>
         <source>primary-backup</source>
         <translation>主备模式</translation>
     </message>
@@ -6018,10 +6014,6 @@
         <translation>崩溃恢复</translation>
     </message>
     <message>
-        <source>ZAB&apos;s mode after it loses its leader: elect one, and bring a quorum in line with its log.</source>
-        <translation>失去 leader 后 ZAB 的工作模式：选出新 leader，并让过半服务器与它的日志一致。</translation>
-    </message>
-    <message>
         <source>synchronization</source>
         <translation>数据同步</translation>
     </message>
@@ -6035,7 +6027,7 @@
     </message>
     <message>
         <source>The leader sends a joining server only the writes that it missed.</source>
-        <translation>差异同步：leader 只把加入的服务器缺少的写入发给它。</translation>
+        <translation>差异化同步：leader 只把加入的服务器缺少的写入发给它。</translation>
     </message>
     <message>
         <source>TRUNC</source>
@@ -6143,7 +6135,7 @@
     </message>
     <message>
         <source>A znode directly below another one. /shops/one is a child of /shops.</source>
-        <translation>紧挨在另一个 znode 下面的 znode。/shops/one 是 /shops 的子节点。</translation>
+        <translation>某个 znode 的直接下级。/shops/one 是 /shops 的子节点。</translation>
     </message>
     <message>
         <source>registry</source>
@@ -6392,6 +6384,14 @@
     <message>
         <source>The Java class for one client&apos;s connection on a server. For a watch, the server stores this and the path.</source>
         <translation>服务器上代表一个客户端连接的 Java 类。对于一个监听，服务器保存的就是它和路径。</translation>
+    </message>
+    <message>
+        <source>ZAB&apos;s mode once a quorum matches the leader: propose a write, collect ACKs, and commit.</source>
+        <translation>过半服务器与 leader 完成同步后 ZAB 的工作模式：发出提议，收集 ACK，然后提交。</translation>
+    </message>
+    <message>
+        <source>ZAB&apos;s mode at startup, or after losing a leader: elect one, and make a quorum match its log.</source>
+        <translation>集群启动时或失去 leader 后 ZAB 的工作模式：选出 leader，并让过半服务器与它的日志一致。</translation>
     </message>
 </context>
 <context>
@@ -18188,14 +18188,6 @@ Screenshots: %1, saved in %2</source>
         <translation>点号前面的数字是写入所属的 epoch。哪一部分能说明日志有多新？</translation>
     </message>
     <message>
-        <source>S1 wins. Votes go by epoch, then zxid, then myid: S2&apos;s epoch is older, and so is S3&apos;s zxid.</source>
-        <translation>S1 当选。选票依次比较 epoch、zxid、myid：S2 的 epoch 较旧，S3 的 zxid 较旧。</translation>
-    </message>
-    <message>
-        <source>All now have S1&apos;s history. S2 had extra writes and lacked epoch 2, so it got a SNAP. Those uncommitted writes are gone.</source>
-        <translation>三台都有了 S1 的历史。S2 既有多余的写入，又缺少 epoch 2，所以收到 SNAP。那些未提交的写入已被丢弃。</translation>
-    </message>
-    <message>
         <source>S3 wins. The larger myid decides only when epochs and zxids are equal, as they were here.</source>
         <translation>S3 当选。只有像这次一样 epoch 和 zxid 都相同时，才由较大的 myid 决定。</translation>
     </message>
@@ -18277,7 +18269,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With no quorum, S3 steps down and replays its whole log into its tree, even /tea. No client sees that: S3 isn&apos;t serving.</source>
-        <translation>S3 因未过半而退位，并把整个日志重放到数据树，连 /tea 也不例外。客户端看不到它：S3 已停止服务。</translation>
+        <translation>S3 因失去过半支持而退位，并把整个日志重放到数据树，连 /tea 也不例外。客户端看不到这些：S3 已停止服务。</translation>
     </message>
     <message>
         <source>/tea is gone: S3 copied the history of its leader, S2. /tea was never committed, so no promise was broken.</source>
@@ -18301,19 +18293,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 refuses C2, which has seen newer data. On S1, the price would go back to 10.</source>
-        <translation>S1 拒绝了 C2，因为它见过较新的数据。在 S1 上，价格会退回 10。</translation>
+        <translation>C2 见过较新的数据，所以被 S1 拒绝了。在 S1 上，价格会退回 10。</translation>
     </message>
     <message>
         <source>S2 accepts C3: newer data isn&apos;t going back in time. A server refuses only clients that are ahead of it.</source>
         <translation>S2 接受了 C3：看到较新的数据不算倒退。服务器只拒绝比自己超前的客户端。</translation>
     </message>
     <message>
-        <source>All servers apply the same writes in one order. A session may lag, but never goes back. That is sequential consistency.</source>
-        <translation>所有服务器按同一顺序应用相同的写入。会话可能落后，但绝不会倒退。这就是顺序一致性。</translation>
-    </message>
-    <message>
         <source>The ephemeral /here lasts as long as C1&apos;s session. Heartbeats keep that open: its timeout allows 6 seconds of silence.</source>
-        <translation>C1 靠心跳维持会话，会话在，临时节点 /here 就在。它的会话超时时间是 6 秒：最多只能沉默这么久。</translation>
+        <translation>C1 靠心跳维持会话，会话在，临时节点 /here 就在。它的会话超时时间是 6 秒：这么久没有心跳，会话就过期。</translation>
     </message>
     <message>
         <source>Next, S3 crashes. It is both the leader and C1&apos;s server. Will /here survive?</source>
@@ -18326,10 +18314,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>/here stays. Opening a session is a write, so the other servers know it. C1 moved to one, and kept its session.</source>
         <translation>/here 还在。建立会话是一次写入，所以其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
-    </message>
-    <message>
-        <source>/here is still there. The heartbeats have stopped, but C1 might come back, so the leader waits out the timeout.</source>
-        <translation>/here 还在。心跳停了，但 C1 也许还会回来，所以 leader 要等满超时时间。</translation>
     </message>
     <message>
         <source>Time is up, so the session expires: the leader closes it with a write. /here is gone on S2, but not yet on S1.</source>
@@ -18348,10 +18332,6 @@ Screenshots: %1, saved in %2</source>
         <translation>C1 的主线程创建了客户端，并传入一个默认 Watcher，供整个会话使用。客户端的 SendThread 负责与 S1 通信。</translation>
     </message>
     <message>
-        <source>Step 1: C1 registers watches on /a and /b. S1 gets only a flag, and lists each watch. The watcher stays in C1.</source>
-        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只收到一个标记，并记入监听列表。Watcher 本身留在 C1。</translation>
-    </message>
-    <message>
         <source>Step 2: C2 changes /a, so S1 triggers the watch. Step 3: the client&apos;s other thread, EventThread, calls the watcher back.</source>
         <translation>第 2 步：C2 修改了 /a，于是 S1 触发监听。第 3 步：客户端的另一个线程 EventThread 回调 Watcher。</translation>
     </message>
@@ -18362,10 +18342,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The notification waits in a queue. SendThread received it, but C1&apos;s only EventThread is still busy with /a.</source>
         <translation>通知在队列里等待。SendThread 已经收到它，但 C1 唯一的 EventThread 还在处理 /a。</translation>
-    </message>
-    <message>
-        <source>C1 gets its reply at once, because SendThread is free. It sees the new /b even before its watcher is called.</source>
-        <translation>C1 立刻得到应答，因为 SendThread 是空闲的。Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
     </message>
     <message>
         <source>Callbacks run one at a time, so the one for /b starts 5 seconds late. Hand slow work to another thread.</source>
@@ -18389,7 +18365,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>So each page carries a fencing token, a number that grows with each holder. C2 prints, and the printer notes its token.</source>
-        <translation>所以每一页都带着防护令牌：每换一个持有者，这个数就变大。C2 打印了一页，打印机记下它的令牌。</translation>
+        <translation>所以每一页都带着防护令牌（fencing token）：每换一个持有者，这个数就变大。C2 打印了一页，打印机记下它的令牌。</translation>
     </message>
     <message>
         <source>Next, C1 thaws in the middle of its job, and goes straight on to its second page. What will happen to that page?</source>
@@ -18433,7 +18409,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 and C2 are in S1&apos;s building. If that is cut off for a long time, what will C2 get from ZooKeeper?</source>
-        <translation>C1 和 C2 都在 S1 的机房里。如果这个机房一直被隔开，C2 会从 ZooKeeper 得到什么？</translation>
+        <translation>C1 和 C2 都在 S1 的机房里。如果这个机房长时间与外界不通，C2 会从 ZooKeeper 得到什么？</translation>
     </message>
     <message>
         <source>The shop&apos;s address</source>
@@ -18445,7 +18421,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 will be one server of three. Can it know whether its list is still right?</source>
-        <translation>S1 将只是三台中的一台。它能知道自己的列表是否还正确吗？</translation>
+        <translation>到那时，S1 这一侧只有三台中的一台。它能知道自己的列表是否还正确吗？</translation>
     </message>
     <message>
         <source>Point out that S1, the shop and the consumer all keep running, and can still reach each other.</source>
@@ -18508,20 +18484,8 @@ Screenshots: %1, saved in %2</source>
         <translation>指出网络分区的位置。Eureka 的服务器会互相复制变更，但谁也不等谁。</translation>
     </message>
     <message>
-        <source>C2 gets the old address, so its call fails. The new one, host3, can&apos;t cross the partition.</source>
-        <translation>C2 拿到的是旧地址，所以调用失败。新地址 host3 传不过网络分区。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper&apos;s quorum lists host3, too, but C2 gets nothing. Which is better: an old answer, or none?</source>
-        <translation>ZooKeeper 过半的一侧也列出了 host3，但 C2 什么也得不到。哪个更好：旧的应答，还是没有应答？</translation>
-    </message>
-    <message>
         <source>Consistency (C) means that every reply reflects the latest write. Eureka gave that up: its servers disagree.</source>
         <translation>一致性（C）是指每个应答都反映最新的写入。Eureka 放弃了它：各服务器的列表不一样。</translation>
-    </message>
-    <message>
-        <source>The old address stays listed until its lease expires. Once the partition heals, the lists converge: eventual consistency.</source>
-        <translation>旧地址会留在列表里，直到租约过期。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
     </message>
     <message>
         <source>Availability (A) means that every running server replies. ZooKeeper gave that up: S1 runs, but doesn&apos;t serve.</source>
@@ -18530,14 +18494,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Networks do split, and coping with that is partition tolerance (P). CAP says: during a partition, choose C or A.</source>
         <translation>网络总会出故障，能应对分区就是分区容错性（P）。CAP 是说：分区期间，C 和 A 只能选一个。</translation>
-    </message>
-    <message>
-        <source>So Eureka is called AP, and ZooKeeper CP. Strictly, ZooKeeper keeps C for writes: reads can be stale.</source>
-        <translation>所以说 Eureka 是 AP，ZooKeeper 是 CP。严格地说，ZooKeeper 只对写入保证 C：读到的可能过时。</translation>
-    </message>
-    <message>
-        <source>An old address is worth a try: it worked until the shop moved. ZooKeeper&apos;s clients can cache, too.</source>
-        <translation>旧地址值得一试：商店搬走之前它一直能用。ZooKeeper 的客户端也可以缓存列表。</translation>
     </message>
     <message>
         <source>Curator and Dubbo cache the list. Even so, no provider can register on the side without a quorum.</source>
@@ -18565,11 +18521,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>After a power outage, nobody is in charge. How do the servers agree on a leader? Turn S1 on.</source>
-        <translation>停电之后，没有谁说了算。服务器怎样选出大家都认可的 leader？请打开 S1。</translation>
+        <translation>停电之后，没有谁说了算。服务器怎样选出大家都认可的 leader？请启动 S1。</translation>
     </message>
     <message>
         <source>S1&apos;s state is LOOKING: it has no leader, and votes for itself. DOWN just means off.</source>
-        <translation>S1 的状态是 LOOKING：它没有 leader，先投票给自己。DOWN 只是表示关着。</translation>
+        <translation>S1 的状态是 LOOKING：它没有 leader，先投票给自己。另外两台还没启动。</translation>
     </message>
     <message>
         <source>A vote carries the epoch and last zxid from its candidate&apos;s disk, and that server&apos;s id, called myid.</source>
@@ -18577,7 +18533,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each server collects votes in its own ballot box. One vote is no quorum, so turn S2 on.</source>
-        <translation>每台服务器把选票收进自己的票箱。一票还未过半，请打开 S2。</translation>
+        <translation>每台服务器把选票收进自己的票箱。一票还未过半，请启动 S2。</translation>
     </message>
     <message>
         <source>S1 compares the votes: epoch first, then zxid, then myid. Larger wins, so S1 switches to S2.</source>
@@ -18592,10 +18548,6 @@ Screenshots: %1, saved in %2</source>
         <translation>稍等片刻，没有更好的选票，胜者就进入 LEADING 状态，另一台进入 FOLLOWING 状态。</translation>
     </message>
     <message>
-        <source>S2 can&apos;t serve clients yet. The election was only the first of ZAB&apos;s four phases.</source>
-        <translation>S2 还不能为客户端服务。ZAB 共有四个阶段，选举只是第一个。</translation>
-    </message>
-    <message>
         <source>An old leader might return. So in discovery, a quorum accepts the next epoch, 5, and refuses older ones.</source>
         <translation>旧 leader 可能会回来。所以在发现阶段，过半服务器接受下一个 epoch，即 5，从此拒绝更旧的。</translation>
     </message>
@@ -18605,7 +18557,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Crash recovery is over. In the last phase, broadcast, both servers serve clients. Now turn S3 on.</source>
-        <translation>崩溃恢复结束。最后是消息广播阶段，两台服务器都开始为客户端服务。现在打开 S3。</translation>
+        <translation>崩溃恢复结束。最后是消息广播阶段，两台服务器都开始为客户端服务。现在启动 S3。</translation>
     </message>
     <message>
         <source>S3 has the largest myid, but a quorum already has a leader. So S3 just follows S2.</source>
@@ -18644,10 +18596,6 @@ Screenshots: %1, saved in %2</source>
         <translation>两台都回到 LOOKING 状态，各自清空票箱，投票给自己，和启动时一样。</translation>
     </message>
     <message>
-        <source>This is round 2. The round, or logical clock, counts elections since the outage. Older rounds&apos; votes are ignored.</source>
-        <translation>这是第 2 轮。轮次也叫逻辑时钟，记录停电以来的选举次数。旧轮次的选票不算数。</translation>
-    </message>
-    <message>
         <source>The epochs are equal, but S1&apos;s zxid is newer. So S3 switches to S1, and myid doesn&apos;t matter.</source>
         <translation>epoch 相同，但 S1 的 zxid 更大。所以 S3 改投 S1，不用再比 myid。</translation>
     </message>
@@ -18677,7 +18625,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Epoch 6, in round 2. The epoch is on disk and keeps growing. The round is only in memory.</source>
-        <translation>第 2 轮选出的是 epoch 6。epoch 保存在磁盘上，只增不减；轮次只在内存里。</translation>
+        <translation>轮次是 2，却是 epoch 6。epoch 保存在磁盘上，只增不减；轮次只在内存里。</translation>
     </message>
     <message>
         <source>That is fast leader election: vote for yourself, switch to any better vote, and stop at a quorum.</source>
@@ -18708,10 +18656,6 @@ Screenshots: %1, saved in %2</source>
         <translation>C1 提供服务，是服务提供者。登记它的地址，-e 表示临时节点：create -e /shops/one host1:80</translation>
     </message>
     <message>
-        <source>/shops/one is a child of /shops, like a file in a folder. Now add C2: /shops/two, at host2:80.</source>
-        <translation>/shops/one 是 /shops 的子节点，就像文件夹里的文件。现在登记 C2：/shops/two，地址是 host2:80。</translation>
-    </message>
-    <message>
         <source>A place where running providers list their addresses is a registry. Dubbo uses ZooKeeper as one.</source>
         <translation>运行中的服务提供者登记地址的地方，叫注册中心。Dubbo 就用 ZooKeeper 作注册中心。</translation>
     </message>
@@ -18730,10 +18674,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Both shops want to store opening hours in /shops. First, check its status: stat /shops</source>
         <translation>两家商店都想把营业时间存入 /shops。先查看它的状态：stat /shops</translation>
-    </message>
-    <message>
-        <source>cZxid, the zxid that created /shops, is 1.4, shown in hexadecimal: 64 bits, 32 for the epoch and 32 for the counter.</source>
-        <translation>cZxid 是创建 /shops 的 zxid，即 1.4，以十六进制显示：共 64 位，高 32 位是 epoch，低 32 位是计数器。</translation>
     </message>
     <message>
         <source>The last eight digits are the counter. The zeros before the epoch are not printed.</source>
@@ -18780,10 +18720,6 @@ Screenshots: %1, saved in %2</source>
         <translation>三种读请求可以注册监听：get、stat 和 ls。在 Java 中，它们是 getData、exists 和 getChildren。</translation>
     </message>
     <message>
-        <source>Only exists can watch a znode that is not there yet. Since ZooKeeper 3.6, addWatch sets a lasting watch.</source>
-        <translation>只有 exists 能监听还不存在的 znode。从 ZooKeeper 3.6 起，addWatch 可以注册持久监听。</translation>
-    </message>
-    <message>
         <source>The server only notes who is watching. The code that will react, the watcher, stays in C3.</source>
         <translation>服务器只记下谁在监听。负责处理通知的代码叫 Watcher，它留在 C3 里。</translation>
     </message>
@@ -18821,19 +18757,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C3 hears only that the list changed. Its watcher gets a WatchedEvent: connection state, type of change, and path.</source>
-        <translation>C3 只得知列表变了。它的 Watcher 收到一个 WatchedEvent：连接状态、事件类型和路径。</translation>
+        <translation>C3 只得知列表变了。它的 Watcher 收到一个 WatchedEvent：通知状态（即连接状态）、事件类型和路径。</translation>
     </message>
     <message>
         <source>C3&apos;s EventThread, a background thread, called the watcher, which printed that line. Such a call is a callback.</source>
         <translation>C3 的后台线程 EventThread 调用了 Watcher，Watcher 输出了这一行。这种调用叫回调。</translation>
-    </message>
-    <message>
-        <source>A watch fires only once. List the shops again, with a new watch.</source>
-        <translation>监听只触发一次。再列一次商店，并重新注册监听。</translation>
-    </message>
-    <message>
-        <source>Programs find each other in a registry: providers add ephemeral znodes, and consumers list and watch them.</source>
-        <translation>程序通过注册中心找到彼此：服务提供者创建临时节点，服务消费者列出并监听它们。</translation>
     </message>
     <message>
         <source>What is ZAB?</source>
@@ -18854,10 +18782,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Propose, collect a quorum of ACKs, commit: that is broadcast, the normal mode of a protocol named ZAB.</source>
         <translation>发出提议，收集过半 ACK，然后提交：这叫消息广播，是 ZAB 协议的正常模式。</translation>
-    </message>
-    <message>
-        <source>A two-phase commit, as in databases, would wait for every server. ZAB goes on without S1.</source>
-        <translation>数据库的两阶段提交（2PC）要等所有服务器确认，而 ZAB 没有 S1 也能继续。</translation>
     </message>
     <message>
         <source>Leader and followers also exchange heartbeats: regular PINGs that show who is still there.</source>
@@ -18892,10 +18816,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S3 还能收到几台服务器的消息？够不够提交写入？</translation>
     </message>
     <message>
-        <source>Point to the PINGs that are stuck in the queue. S3 waits for syncLimit, which is 10 seconds here.</source>
-        <translation>指出堵在队列里的 PING。S3 会等待 syncLimit，这里是 10 秒。</translation>
-    </message>
-    <message>
         <source>S3 steps down. When a leader loses its quorum, or crashes, ZAB enters its other mode: crash recovery.</source>
         <translation>S3 退位了。leader 失去过半支持或崩溃时，ZAB 就进入另一种模式：崩溃恢复。</translation>
     </message>
@@ -18905,7 +18825,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The link is repaired, but recovery needs a quorum. Turn S1 back on.</source>
-        <translation>链路修好了，但崩溃恢复需要过半服务器。请重新打开 S1。</translation>
+        <translation>链路修好了，但崩溃恢复需要过半服务器。请重新启动 S1。</translation>
     </message>
     <message>
         <source>S2 wins, because its log is newer than S1&apos;s. It must now make S1&apos;s log match its own: synchronization.</source>
@@ -18913,7 +18833,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 sent only the missing 1.3: a DIFF. A quorum now matches, so broadcast resumes in epoch 2.</source>
-        <translation>S2 只发送了缺少的 1.3，这叫 DIFF（差异同步）。过半服务器已经一致，消息广播在 epoch 2 继续。</translation>
+        <translation>S2 只发送了缺少的 1.3，这叫 DIFF（差异化同步）。过半服务器已经一致，消息广播在 epoch 2 继续。</translation>
     </message>
     <message>
         <source>Suppose that S3 comes back. Only its log has 1.4, which creates /c. What will happen to 1.4?</source>
@@ -18945,7 +18865,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Find out: turn S3 on.</source>
-        <translation>试试看：打开 S3。</translation>
+        <translation>试试看：启动 S3。</translation>
     </message>
     <message>
         <source>S3 removes 1.4, because the new leader doesn&apos;t have it. Cutting off a log&apos;s end is a TRUNC.</source>
@@ -18957,19 +18877,115 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes go on, but S1&apos;s disk breaks, and is replaced with an empty one. Turn S1 on.</source>
-        <translation>写入在继续，但 S1 的磁盘坏了，换上了一块空盘。请打开 S1。</translation>
+        <translation>写入在继续，但 S1 的磁盘坏了，换上了一块空盘。请启动 S1。</translation>
     </message>
     <message>
         <source>A server that is empty, or far behind, gets a snapshot, a copy of the whole tree: a SNAP.</source>
         <translation>没有数据或落后太多的服务器会收到快照，即整棵数据树的拷贝。这叫 SNAP（全量同步）。</translation>
     </message>
     <message>
-        <source>All replicas get a write, in the same order, or none keeps it. Hence ZAB: ZooKeeper Atomic Broadcast.</source>
-        <translation>一次写入，要么所有副本按相同顺序得到，要么谁都不保留。ZAB 因此得名：ZooKeeper 原子广播。</translation>
-    </message>
-    <message>
         <source>ZAB makes two promises: a committed write (/b) survives crashes, and a discarded one (/c) never returns.</source>
         <translation>ZAB 有两个保证：已提交的写入（/b）不会因崩溃而丢失，被丢弃的写入（/c）不会再出现。</translation>
+    </message>
+    <message>
+        <source>S1 wins. Votes go by epoch, then zxid, then myid. S2 loses on epoch. S1 and S3 tie there, and S1&apos;s zxid is newer.</source>
+        <translation>S1 当选。选票依次比较 epoch、zxid 和 myid。S2 的 epoch 较小，先出局；S1 和 S3 的 epoch 相同，而 S1 的 zxid 更大。</translation>
+    </message>
+    <message>
+        <source>All now have S1&apos;s history. S2 had uncommitted writes to drop, and a later epoch&apos;s writes to get. That takes a SNAP.</source>
+        <translation>现在三台都有 S1 的历史。S2 既要丢弃未提交的写入，又要补上后一个 epoch 的写入，这种情况要用 SNAP。</translation>
+    </message>
+    <message>
+        <source>Sequential consistency: all servers apply writes in one order, each client&apos;s as sent. A session may lag, but never goes back.</source>
+        <translation>这就是顺序一致性：所有服务器按同一顺序应用写入，同一客户端的写入按发送顺序执行。会话可能落后，但绝不会倒退。</translation>
+    </message>
+    <message>
+        <source>/here is still there. The heartbeats have stopped, but no server can know if C1 will return. So the leader waits.</source>
+        <translation>/here 还在。心跳停了，但没有哪台服务器知道 C1 会不会回来，所以 leader 继续等。</translation>
+    </message>
+    <message>
+        <source>Step 1: C1 registers watches on /a and /b. S1 gets only each path with “watch: yes”, and lists it. The watcher stays in C1.</source>
+        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只收到路径和一个“要监听”的标记，并记入列表。Watcher 本身留在 C1。</translation>
+    </message>
+    <message>
+        <source>C1 gets its reply at once: a read that waits for it needs only SendThread. It sees the new /b before its watcher is called.</source>
+        <translation>C1 立刻得到应答：同步读取只需要 SendThread。Watcher 还没有被回调，C1 就已读到 /b 的新值。</translation>
+    </message>
+    <message>
+        <source>The check works only once the printer has seen C2&apos;s token. Until then, it still accepts C1&apos;s pages.</source>
+        <translation>打印机见过 C2 的令牌后，检查才起作用。在此之前，它仍会接受 C1 的页面。</translation>
+    </message>
+    <message>
+        <source>Eureka on S1 still replies, but with the old address: news of host3 can&apos;t cross the partition.</source>
+        <translation>S1 上的 Eureka 仍然应答，但给的是旧地址：host3 的消息传不到分区这一侧。</translation>
+    </message>
+    <message>
+        <source>Leases normally expire, but too few renewals arrive here, so self-preservation keeps the old address. Once the partition heals, the lists converge: eventual consistency.</source>
+        <translation>租约通常会过期，但这里续约太少，自我保护机制会留下旧地址。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
+    </message>
+    <message>
+        <source>What does Eureka get in return? Crash the shop again. This time, it will reopen beside S1.</source>
+        <translation>Eureka 换来了什么？再让商店崩溃一次。这一次，它会在 S1 旁边重新开张。</translation>
+    </message>
+    <message>
+        <source>Even without a quorum, Eureka lists the new host2, and C2 reaches it. ZooKeeper still gives C2 nothing.</source>
+        <translation>即使未过半，Eureka 也登记了新地址 host2，C2 调通了它。ZooKeeper 仍然不给 C2 任何应答。</translation>
+    </message>
+    <message>
+        <source>So Eureka is called AP, and ZooKeeper CP. Strictly, ZooKeeper keeps C only for writes: reads can be stale.</source>
+        <translation>所以说 Eureka 是 AP，ZooKeeper 是 CP。严格地说，ZooKeeper 只对写入保证 C：读请求可能读到旧值。</translation>
+    </message>
+    <message>
+        <source>An old address costs one failed call, and then a consumer tries the next. So ZooKeeper&apos;s clients often cache, too.</source>
+        <translation>旧地址的代价只是一次失败的调用，消费者接着试下一个就行。所以 ZooKeeper 的客户端也常常缓存列表。</translation>
+    </message>
+    <message>
+        <source>S2 can&apos;t serve clients yet. Crash recovery has three phases, and the election was only the first.</source>
+        <translation>S2 还不能为客户端服务。崩溃恢复分三个阶段，选举只是第一个。</translation>
+    </message>
+    <message>
+        <source>One more state, not used here, is OBSERVING. An observer copies writes and serves clients, but never votes.</source>
+        <translation>还有一种这里没用到的状态：OBSERVING。observer 复制写入并为客户端服务，但不参与投票。</translation>
+    </message>
+    <message>
+        <source>Each server counts its elections in a round, or logical clock: now 2. Votes from older rounds are ignored.</source>
+        <translation>每台服务器用轮次（也叫逻辑时钟）给自己的选举计数，现在是第 2 轮。旧轮次的选票不算数。</translation>
+    </message>
+    <message>
+        <source>/shops/one is a child of /shops, like a file in a folder. Now add C2&apos;s ephemeral /shops/two, at host2:80.</source>
+        <translation>/shops/one 是 /shops 的子节点，就像文件夹里的文件。现在为 C2 创建临时节点 /shops/two，地址是 host2:80。</translation>
+    </message>
+    <message>
+        <source>cZxid, the zxid that created /shops, is 1.4 in hexadecimal: 32 bits for the epoch (0x1), and 32 for the counter (00000004).</source>
+        <translation>cZxid 是创建 /shops 的 zxid，即 1.4 的十六进制写法：高 32 位是 epoch（0x1），低 32 位是计数器（00000004）。</translation>
+    </message>
+    <message>
+        <source>Of these three, only exists can watch a znode that is not there yet. Since ZooKeeper 3.6, addWatch sets a lasting watch.</source>
+        <translation>这三者中，只有 exists 能监听还不存在的 znode。从 ZooKeeper 3.6 起，addWatch 可以注册持久监听。</translation>
+    </message>
+    <message>
+        <source>A watch fires only once, so frequent changes can&apos;t flood clients. List the shops again, with a new watch.</source>
+        <translation>监听只触发一次，这样频繁的变化就不会带来大量通知。再列一次商店，并重新注册监听。</translation>
+    </message>
+    <message>
+        <source>Programs find each other in a registry: providers add ephemeral znodes, and consumers read and watch the list.</source>
+        <translation>程序通过注册中心找到彼此：服务提供者创建临时节点，服务消费者获取并监听子节点列表。</translation>
+    </message>
+    <message>
+        <source>Databases have a similar protocol, two-phase commit, which waits for every server. ZAB goes on without S1.</source>
+        <translation>数据库有个类似的协议，叫两阶段提交（2PC），它要等所有服务器确认。而 ZAB 没有 S1 也能继续。</translation>
+    </message>
+    <message>
+        <source>Point to the PINGs that are stuck in the queue. S3 waits for syncLimit ticks, which is 10 seconds here.</source>
+        <translation>指出堵在队列里的 PING。S3 会等待 syncLimit 个 tick，这里是 10 秒。</translation>
+    </message>
+    <message>
+        <source>Epoch 2 has no writes yet. Otherwise, S3 would get a SNAP, and not the TRUNC plus DIFF that study guides describe.</source>
+        <translation>epoch 2 还没有写入。否则 S3 会收到 SNAP，而不是常见笔记所说的 TRUNC+DIFF。</translation>
+    </message>
+    <message>
+        <source>Every replica applies the same committed writes, in the same order. Hence ZAB: ZooKeeper Atomic Broadcast.</source>
+        <translation>已提交的写入，所有副本都按相同顺序应用。ZAB 因此得名：ZooKeeper 原子广播。</translation>
     </message>
 </context>
 <context>
