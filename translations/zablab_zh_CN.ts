@@ -1089,7 +1089,7 @@
     </message>
     <message>
         <source>no leader</source>
-        <translation>没有 leader</translation>
+        <translation>无 leader</translation>
     </message>
     <message>
         <source>discovery, synchronization</source>
@@ -18180,16 +18180,8 @@ Screenshots: %1, saved in %2</source>
         <translation>S2 是 epoch 1 的 leader，失联后独自把日志写到了 1.9。另外两台进入了 epoch 2。随后停电了。</translation>
     </message>
     <message>
-        <source>S1&apos;s log ends at 2.2, and S3&apos;s at 2.1. Next, all three start together. Who will become the leader?</source>
-        <translation>S1 的日志到 2.2，S3 的到 2.1。接下来三台同时启动。谁会成为 leader？</translation>
-    </message>
-    <message>
         <source>The number before the dot is the write&apos;s epoch. Which part tells you how recent a log is?</source>
         <translation>点号前面的数字是写入所属的 epoch。哪一部分能说明日志有多新？</translation>
-    </message>
-    <message>
-        <source>S3 wins. The larger myid decides only when epochs and zxids are equal, as they were here.</source>
-        <translation>S3 当选。只有像这次一样 epoch 和 zxid 都相同时，才由较大的 myid 决定。</translation>
     </message>
     <message>
         <source>A quorum elects its member with the newest history. So a new leader has every committed write.</source>
@@ -18226,10 +18218,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>C1 orders a pizza through the leader. The order is on all three disks, but two ACKs are still in flight.</source>
         <translation>C1 通过 leader 订了一份比萨。订单已写入三块磁盘，但有两个 ACK 还在传输中。</translation>
-    </message>
-    <message>
-        <source>The order is kept. It was in S2&apos;s log, and a new leader commits its entire log.</source>
-        <translation>订单保留了下来。它在 S2 的日志里，而新 leader 会提交自己的整个日志。</translation>
     </message>
     <message>
         <source>C1 got only CONNECTIONLOSS: the connection broke before the reply. That doesn&apos;t say whether the write went through.</source>
@@ -18272,10 +18260,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S3 因失去过半支持而退位，并把整个日志重放到数据树，连 /tea 也不例外。客户端看不到这些：S3 已停止服务。</translation>
     </message>
     <message>
-        <source>/tea is gone: S3 copied the history of its leader, S2. /tea was never committed, so no promise was broken.</source>
-        <translation>/tea 消失了：S3 复制了 leader S2 的历史。/tea 从未提交，所以没有违背任何承诺。</translation>
-    </message>
-    <message>
         <source>Even in split brain, ZAB keeps its promises: a committed write is never lost, and a discarded one never returns.</source>
         <translation>即使出现脑裂，ZAB 的两个保证依然成立：已提交的写入不会丢失，被丢弃的写入不会再出现。</translation>
     </message>
@@ -18314,10 +18298,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>/here stays. Opening a session is a write, so the other servers know it. C1 moved to one, and kept its session.</source>
         <translation>/here 还在。建立会话是一次写入，所以其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
-    </message>
-    <message>
-        <source>Time is up, so the session expires: the leader closes it with a write. /here is gone on S2, but not yet on S1.</source>
-        <translation>时间到了，会话过期：leader 用一次写入关闭它。S2 上的 /here 已删除，S1 上的还在。</translation>
     </message>
     <message>
         <source>A moment later, S1 applies that write, too. /here outlived C1 by about one timeout.</source>
@@ -18524,10 +18504,6 @@ Screenshots: %1, saved in %2</source>
         <translation>停电之后，没有谁说了算。服务器怎样选出大家都认可的 leader？请启动 S1。</translation>
     </message>
     <message>
-        <source>S1&apos;s state is LOOKING: it has no leader, and votes for itself. DOWN just means off.</source>
-        <translation>S1 的状态是 LOOKING：它没有 leader，先投票给自己。另外两台还没启动。</translation>
-    </message>
-    <message>
         <source>A vote carries the epoch and last zxid from its candidate&apos;s disk, and that server&apos;s id, called myid.</source>
         <translation>选票上有候选者磁盘中的 epoch 和最新的 zxid，还有它的服务器编号，叫作 myid。</translation>
     </message>
@@ -18536,16 +18512,8 @@ Screenshots: %1, saved in %2</source>
         <translation>每台服务器把选票收进自己的票箱。一票还未过半，请启动 S2。</translation>
     </message>
     <message>
-        <source>S1 compares the votes: epoch first, then zxid, then myid. Larger wins, so S1 switches to S2.</source>
-        <translation>S1 比较选票：先比 epoch，再比 zxid，最后比 myid。大的胜出，所以 S1 改投 S2。</translation>
-    </message>
-    <message>
         <source>S1 sends out its new vote. Both ballot boxes now hold a quorum for S2.</source>
         <translation>S1 发出新的选票。现在两个票箱里，S2 的得票都已过半。</translation>
-    </message>
-    <message>
-        <source>After a short wait for a better vote, the winner is LEADING, and the other is FOLLOWING.</source>
-        <translation>稍等片刻，没有更好的选票，胜者就进入 LEADING 状态，另一台进入 FOLLOWING 状态。</translation>
     </message>
     <message>
         <source>An old leader might return. So in discovery, a quorum accepts the next epoch, 5, and refuses older ones.</source>
@@ -18558,10 +18526,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Crash recovery is over. In the last phase, broadcast, both servers serve clients. Now turn S3 on.</source>
         <translation>崩溃恢复结束。最后是消息广播阶段，两台服务器都开始为客户端服务。现在启动 S3。</translation>
-    </message>
-    <message>
-        <source>S3 has the largest myid, but a quorum already has a leader. So S3 just follows S2.</source>
-        <translation>S3 的 myid 最大，但过半服务器已经有了 leader，所以 S3 直接跟随 S2。</translation>
     </message>
     <message>
         <source>Writes come in, and 5.2 hasn&apos;t reached S3 yet. Suppose that S2 crashes now. What happens first?</source>
@@ -18590,10 +18554,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Many students expect a standby that is chosen in advance. Ask who could know that it is still the best.</source>
         <translation>很多学生以为有一台事先指定的备用服务器。问问他们：谁能知道它现在仍是最合适的？</translation>
-    </message>
-    <message>
-        <source>Both go back to LOOKING. Each empties its ballot box and votes for itself, just as at startup.</source>
-        <translation>两台都回到 LOOKING 状态，各自清空票箱，投票给自己，和启动时一样。</translation>
     </message>
     <message>
         <source>The epochs are equal, but S1&apos;s zxid is newer. So S3 switches to S1, and myid doesn&apos;t matter.</source>
@@ -18654,10 +18614,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>C1 offers a service: it is a provider. Add its address, with -e for ephemeral: create -e /shops/one host1:80</source>
         <translation>C1 提供服务，是服务提供者。登记它的地址，-e 表示临时节点：create -e /shops/one host1:80</translation>
-    </message>
-    <message>
-        <source>A place where running providers list their addresses is a registry. Dubbo uses ZooKeeper as one.</source>
-        <translation>运行中的服务提供者登记地址的地方，叫注册中心。Dubbo 就用 ZooKeeper 作注册中心。</translation>
     </message>
     <message>
         <source>C3 uses the service: it is a consumer. Let it list the children: ls /shops</source>
@@ -18772,10 +18728,6 @@ Screenshots: %1, saved in %2</source>
         <translation>所有副本都要按相同的顺序得到相同的写入。要是有一个错过了呢？把 S1 关掉。</translation>
     </message>
     <message>
-        <source>C1 creates /b. The leader turns that write into a transaction: a change with a zxid, 1.3.</source>
-        <translation>C1 创建 /b。leader 把这次写入变成一个事务，也就是带有 zxid 的修改：1.3。</translation>
-    </message>
-    <message>
         <source>Only the leader creates transactions, and the followers copy them. This design is called primary-backup.</source>
         <translation>只有 leader 能生成事务，follower 照着复制。这种架构叫主备模式。</translation>
     </message>
@@ -18826,10 +18778,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The link is repaired, but recovery needs a quorum. Turn S1 back on.</source>
         <translation>链路修好了，但崩溃恢复需要过半服务器。请重新启动 S1。</translation>
-    </message>
-    <message>
-        <source>S2 wins, because its log is newer than S1&apos;s. It must now make S1&apos;s log match its own: synchronization.</source>
-        <translation>S2 的日志比 S1 的新，所以当选。现在它要让 S1 的日志与自己一致，这叫数据同步。</translation>
     </message>
     <message>
         <source>S2 sent only the missing 1.3: a DIFF. A quorum now matches, so broadcast resumes in epoch 2.</source>
@@ -18888,10 +18836,6 @@ Screenshots: %1, saved in %2</source>
         <translation>ZAB 有两个保证：已提交的写入（/b）不会因崩溃而丢失，被丢弃的写入（/c）不会再出现。</translation>
     </message>
     <message>
-        <source>S1 wins. Votes go by epoch, then zxid, then myid. S2 loses on epoch. S1 and S3 tie there, and S1&apos;s zxid is newer.</source>
-        <translation>S1 当选。选票依次比较 epoch、zxid 和 myid。S2 的 epoch 较小，先出局；S1 和 S3 的 epoch 相同，而 S1 的 zxid 更大。</translation>
-    </message>
-    <message>
         <source>All now have S1&apos;s history. S2 had uncommitted writes to drop, and a later epoch&apos;s writes to get. That takes a SNAP.</source>
         <translation>现在三台都有 S1 的历史。S2 既要丢弃未提交的写入，又要补上后一个 epoch 的写入，这种情况要用 SNAP。</translation>
     </message>
@@ -18902,10 +18846,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>/here is still there. The heartbeats have stopped, but no server can know if C1 will return. So the leader waits.</source>
         <translation>/here 还在。心跳停了，但没有哪台服务器知道 C1 会不会回来，所以 leader 继续等。</translation>
-    </message>
-    <message>
-        <source>Step 1: C1 registers watches on /a and /b. S1 gets only each path with “watch: yes”, and lists it. The watcher stays in C1.</source>
-        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只收到路径和一个“要监听”的标记，并记入列表。Watcher 本身留在 C1。</translation>
     </message>
     <message>
         <source>C1 gets its reply at once: a read that waits for it needs only SendThread. It sees the new /b before its watcher is called.</source>
@@ -18972,10 +18912,6 @@ Screenshots: %1, saved in %2</source>
         <translation>程序通过注册中心找到彼此：服务提供者创建临时节点，服务消费者获取并监听子节点列表。</translation>
     </message>
     <message>
-        <source>Databases have a similar protocol, two-phase commit, which waits for every server. ZAB goes on without S1.</source>
-        <translation>数据库有个类似的协议，叫两阶段提交（2PC），它要等所有服务器确认。而 ZAB 没有 S1 也能继续。</translation>
-    </message>
-    <message>
         <source>Point to the PINGs that are stuck in the queue. S3 waits for syncLimit ticks, which is 10 seconds here.</source>
         <translation>指出堵在队列里的 PING。S3 会等待 syncLimit 个 tick，这里是 10 秒。</translation>
     </message>
@@ -18986,6 +18922,70 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Every replica applies the same committed writes, in the same order. Hence ZAB: ZooKeeper Atomic Broadcast.</source>
         <translation>已提交的写入，所有副本都按相同顺序应用。ZAB 因此得名：ZooKeeper 原子广播。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s log ends at 2.2, and S3&apos;s log ends at 2.1. Next, all three start together. Who will become the leader?</source>
+        <translation>S1 的日志到 2.2，S3 的到 2.1。接下来三台同时启动。谁会成为 leader？</translation>
+    </message>
+    <message>
+        <source>S1 is the leader. Votes go by epoch, then zxid, then myid. S2 loses on epoch. S1 and S3 tie there, and S1&apos;s zxid is newer.</source>
+        <translation>S1 当选。选票依次比较 epoch、zxid 和 myid。S2 的 epoch 较小，先出局；S1 和 S3 的 epoch 相同，而 S1 的 zxid 更大。</translation>
+    </message>
+    <message>
+        <source>S3 is the leader. The larger myid decides only when epochs and zxids are equal, as they were here.</source>
+        <translation>S3 当选。只有像这次一样 epoch 和 zxid 都相同时，才由较大的 myid 决定。</translation>
+    </message>
+    <message>
+        <source>The order is kept. The new leader, S2, had it in its log, and a new leader commits its entire log.</source>
+        <translation>订单保留了下来。它在 S2 的日志里，而新 leader 会提交自己的整个日志。</translation>
+    </message>
+    <message>
+        <source>/tea is gone: S3 follows S2, and has copied its history. /tea was never committed, so no promise was broken.</source>
+        <translation>/tea 消失了：S3 复制了 leader S2 的历史。/tea 从未提交，所以没有违背任何承诺。</translation>
+    </message>
+    <message>
+        <source>The session expires: the leader, S2, closes it with a write. /here is gone on S2, but not yet on S1.</source>
+        <translation>时间到了，会话过期：leader S2 用一次写入关闭它。S2 上的 /here 已删除，S1 上的还在。</translation>
+    </message>
+    <message>
+        <source>S1 compares the votes: epoch first, then zxid, then myid. Larger wins, so S1 now votes for S2.</source>
+        <translation>S1 比较选票：先比 epoch，再比 zxid，最后比 myid。大的胜出，所以 S1 改投 S2。</translation>
+    </message>
+    <message>
+        <source>After a short wait for a better vote, the states change: S2 is LEADING, and S1 is FOLLOWING.</source>
+        <translation>稍等片刻，没有更好的选票，S2 就进入 LEADING 状态，S1 进入 FOLLOWING 状态。</translation>
+    </message>
+    <message>
+        <source>S3 has the largest myid, but a quorum already has a leader. So S3 follows S2.</source>
+        <translation>S3 的 myid 最大，但过半服务器已经有了 leader，所以 S3 直接跟随 S2。</translation>
+    </message>
+    <message>
+        <source>A place where running providers, or instances, list their addresses is a registry. Dubbo uses ZooKeeper as one.</source>
+        <translation>运行中的服务提供者（也叫服务实例）登记地址的地方，叫注册中心。Dubbo 就用 ZooKeeper 作注册中心。</translation>
+    </message>
+    <message>
+        <source>C1 creates /b. The leader, S3, turns that write into a transaction: a change with a zxid, 1.3.</source>
+        <translation>C1 创建 /b。leader S3 把这次写入变成一个事务，也就是带有 zxid 的修改：1.3。</translation>
+    </message>
+    <message>
+        <source>S2 is elected, because its log is newer than S1&apos;s. It must now make S1&apos;s log match its own: synchronization.</source>
+        <translation>S2 的日志比 S1 的新，所以当选。现在它要让 S1 的日志与自己一致，这叫数据同步。</translation>
+    </message>
+    <message>
+        <source>S1 is LOOKING: in this state, it has no leader, and votes for itself. DOWN just means off.</source>
+        <translation>S1 的状态是 LOOKING：它没有 leader，先投票给自己。另外两台还没启动。</translation>
+    </message>
+    <message>
+        <source>S1 and S3 are LOOKING again. Each empties its ballot box and votes for itself, just as at startup.</source>
+        <translation>S1 和 S3 都回到 LOOKING 状态，各自清空票箱，投票给自己，和启动时一样。</translation>
+    </message>
+    <message>
+        <source>Databases have a similar protocol, two-phase commit, which waits for every server. S1 is down, but ZAB goes on.</source>
+        <translation>数据库有个类似的协议，叫两阶段提交（2PC），它要等所有服务器确认。而 ZAB 没有 S1 也能继续。</translation>
+    </message>
+    <message>
+        <source>Step 1: C1 registers watches on /a and /b. S1 gets and lists only each path, marked “watch”. The watcher stays in C1.</source>
+        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只收到路径和一个“要监听”的标记，并记入列表。Watcher 本身留在 C1。</translation>
     </message>
 </context>
 <context>
@@ -33354,7 +33354,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>no leader</source>
-        <translation>没有 leader</translation>
+        <translation>无 leader</translation>
     </message>
     <message>
         <source>create %1</source>

@@ -75,7 +75,7 @@ private slots:
             "分布式锁,临时节点,顺序节点,羊群效应,选举,数据同步,事务,提交,过半,ZAB,主备,副本,集群,消息广播,zxid,FIFO,ACK,崩溃恢复,"
             "epoch,32 位,计数器,顺序一致性,myid,LOOKING,投票,逻辑时钟,leader,follower,会话,监听,通知,Watcher,默认 Watcher,回调,"
             "getData,exists,getChildren,WatchedEvent,SendThread,EventThread,主线程,CAP,可用性,容错性,Eureka,缓存,微服务,注册中心,"
-            "提供者,消费者,服务发现,CP,AP");
+            "提供者,服务实例,消费者,服务发现,CP,AP");
         QString captions;
         for (const QString& stop : allStops())
             for (const Screen& each : screensOf(stop, "zh_CN")) captions += each.caption;

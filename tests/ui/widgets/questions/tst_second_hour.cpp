@@ -116,7 +116,7 @@ private slots:
 
     void aColumnWithDifferentNumbersIsNotCalledEqual() {
         beginAt("02-newest-history.lab");
-        goTo("S1 wins");
+        goTo("S1 is the leader");
         QVERIFY2(pictureTexts().contains("S1=S3") && !pictureTexts().contains("equal"),
                  qPrintable(pictureTexts().join('|')));
     }
