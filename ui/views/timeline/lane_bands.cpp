@@ -66,10 +66,11 @@ void LaneBands::takeState(const Event& e, const Trace& trace) {
         case K::ClientConnecting:
         case K::ClientDisconnected:
         case K::ClientRefused: return become(S::Unconnected);
-        case K::ClientReply:  // a real client has no Disconnect behind it
-            if (fields::Call{e}.op() == OpCode::CloseSession && isRealClient(e.actor.client())) become(S::Unconnected);
+        case K::ClientReply:  // A client whose close got its reply sends no Disconnect.
+            if (fields::Call{e}.op() == OpCode::CloseSession && lastBand(e.actor).state == S::Connected)
+                become(S::Unconnected);
             return;
-        case K::PacketSent:  // all that tells of a client that closes or crashes
+        case K::PacketSent:  // all that tells of a client that crashes
             if (e.message == MessageType::Disconnect && e.actor.isClient() &&
                 ActorId(lastBand(e.actor).server) == e.peer)
                 become(S::Unconnected);
