@@ -178,7 +178,9 @@ private slots:
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         Deck deck(file.readAll().toStdString());
-        for (int presses = 0; presses < 30; ++presses) deck.playback.next(StepSize::Normal);
+        const bool goesByCaptions = QFileInfo(path).fileName().startsWith("story-");
+        const std::optional<StepSize> size = goesByCaptions ? std::nullopt : std::optional(StepSize::Normal);
+        for (int presses = 0; presses < 30; ++presses) deck.playback.next(size);
         QCOMPARE(deck.captions(), deck.branches.shown().player.says());
         const std::int64_t end = deck.step();
         deck.playback.next(StepSize::Normal);
