@@ -17,7 +17,7 @@ FEDORA = "ID=fedora\nVERSION_ID=42\n"
 MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
 GB = 2**30
-HARMLESS_TOOLS = "awk bash cat cp dirname env grep mkdir rm sed sort touch tr".split()
+HARMLESS_TOOLS = "awk bash cat cp dirname env grep mkdir mktemp rm sed sort tail tee touch tr xargs".split()
 CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja build/edited-sources; printf "CMAKE_HOME_DIRECTORY:INTERNAL=%s\\nCMAKE_CXX_COMPILER:FILEPATH=%s\\n" "$PWD" "${CXX:-clang++}" >build/CMakeCache.txt; }'
 
 
@@ -28,7 +28,8 @@ class Clone:
         folder = tempfile.TemporaryDirectory(prefix="my clone ")
         case.addCleanup(folder.cleanup)
         self.top = pathlib.Path(folder.name).resolve()
-        for name in "lab", "CMakeLists.txt", "tests/skipped_cases.sh", "app/build/jobs.sh", "app/build/progress.sh":
+        for name in ("lab", "CMakeLists.txt", "tests/skipped_cases.sh", "app/build/jobs.sh", "app/build/progress.sh",
+                     ".ci/run", ".ci/install", ".ci/test-packages"):
             (self.top / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.top / name)
         self.fake("build/Testing/Temporary/LastTest.log")
@@ -38,8 +39,10 @@ class Clone:
         for name in HARMLESS_TOOLS:
             # macOS's own bash is the old one that ./lab has to run on.
             (self.top / "bin" / name).symlink_to(shutil.which(name, path="/bin:/usr/bin") or shutil.which(name))
-        for name in "apt-get", "dpkg-query", "dnf", "pacman", "brew", "sudo":
+        for name in "dpkg-query", "dnf", "pacman", "brew":
             self.fake(f"bin/{name}")
+        self.fake("bin/sudo", '"$@"')
+        self.apt()
         for name in "windows/package.sh", "windows/test.sh", "macos/package.sh":
             self.fake(f"app/package/{name}")
         self.fake("build/zablab")
@@ -55,6 +58,15 @@ class Clone:
         path.write_text(f'#!/bin/sh\necho "{name.removeprefix("bin/")} $*" >>"{self.top}/calls"\n{then}\n')
         path.chmod(0o755)
 
+    def apt(self, qt="6.4.2+dfsg-10", has_lists=True, update_code=0, install_code=0):
+        """Makes up an apt that knows no package until it has lists, and that speaks the user's language."""
+        lists = self.top / "lists"
+        lists.write_text(qt if has_lists else "")
+        self.fake("bin/apt-get", f"""[ "$1" != update ] || {{ printf '{qt}' >"{lists}"; exit {update_code}; }}
+            [ -s "{lists}" ] && exit {install_code} || exit 100""")
+        self.fake("bin/apt-cache", f"""[ "$LC_ALL" = C ] && label=Candidate: || label=候选：
+            [ ! -s "{lists}" ] || printf '%s\\n' "$2:" "  Installed: (none)" "  $label $(cat "{lists}")" """)
+
     def system(self, files):
         """Makes up files of /proc and /sys."""
         for name, text in files.items():
@@ -64,12 +76,12 @@ class Clone:
     def builds_by(self, script):
         self.fake("bin/cmake", f'{CONFIGURES}\n[ "$1" != --build ] || {{ {script}; }}')
 
-    def lab(self, *words, **more):
+    def lab(self, *words, script="lab", **more):
         (self.top / "calls").write_text("")
         variables = {"PATH": str(self.top / "bin"), "ZAB_OS_RELEASE": str(self.top / "os-release"),
                      "ZAB_SYSTEM_ROOT": str(self.top / "system"), **more}
-        done = subprocess.run([self.top / "lab", *words], env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              text=True, timeout=60, check=False)
+        done = subprocess.run([self.top / script, *words], env=variables, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, timeout=60, check=False)
         self.said = done.stdout
         return done.returncode
 
@@ -202,6 +214,67 @@ class Lab(unittest.TestCase):
         self.assertEqual((clone.lab("package"), clone.calls("cmake")), (1, []))
         self.assertEqual(clone.lab("package", "widnows"), 2)
         self.assertIn('unknown command "package widnows"', clone.said)
+
+
+class Install(unittest.TestCase):
+    def clone(self, user=1000, **apt):
+        clone = Clone(self, UBUNTU)
+        clone.fake("bin/id", f"echo {user}")
+        clone.apt(**apt)
+        return clone
+
+    def test_an_old_qt_is_refused_without_asking_for_a_password(self):
+        for command in "run", "test", "docs", "package":
+            clone = self.clone(qt="6.2.4+dfsg-2ubuntu1.1")
+            self.assertEqual((clone.lab(command), clone.installers(), clone.calls("cmake")), (1, [], []))
+            self.assertRegex(clone.said, r"(?s)Qt 6\.4 .*Qt 6\.2\..*Debian 12, Ubuntu 24\.04")
+
+    def test_empty_lists_are_updated_before_qt_is_compared_with_what_cmake_needs(self):
+        minor = int(re.search(r"find_package\(Qt6 6\.(\d+)", (ROOT / "CMakeLists.txt").read_text())[1])
+        for qt, is_enough in (f"6.{minor - 1}.9-1", False), (f"6.{minor}.0-1", True), ("6.10.2+dfsg-7", True), \
+                ("4:6.8.2-0neon", True), ("7:6.2.4-1", False):
+            with self.subTest(qt):
+                clone = self.clone(qt=qt, has_lists=False)
+                self.assertEqual(clone.lab("run") == 0, is_enough, clone.said)
+                self.assertEqual(bool(clone.installed()), is_enough)
+
+    def test_nothing_is_installed_if_apt_has_no_qt(self):
+        for qt, update_code in ("", 0), ("(none)", 0), ("", 100):
+            clone = self.clone(qt=qt, update_code=update_code)
+            self.assertEqual((clone.lab("run"), clone.installed()), (1, set()))
+            self.assertRegex(clone.said, r"(?s)network.*universe.*Ubuntu 24\.04")
+
+    def test_a_failed_update_is_only_a_warning(self):
+        clone = self.clone(update_code=100)
+        self.assertEqual(clone.lab("run"), 0, clone.said)
+        self.assertIn("apt-get update failed", clone.said)
+        self.assertIn("qt6-base-dev", clone.installed())
+
+    def test_apt_may_remove_nothing_and_its_refusal_gets_advice(self):
+        clone = self.clone(install_code=100)
+        self.assertEqual((clone.lab("run"), clone.calls("cmake")), (100, []))
+        self.assertEqual(["--no-remove" in call.split() for call in clone.calls("apt-get install")], [True])
+        self.assertIn("sudo apt-get install --no-install-recommends git ", clone.said)
+
+    def test_without_sudo_the_command_for_root_also_fills_the_lists(self):
+        clone = self.clone(has_lists=False)
+        (clone.top / "bin/sudo").unlink()
+        self.assertEqual((clone.lab("run"), clone.installers()), (1, []))
+        self.assertIn("apt-get update; apt-get install git ", clone.said)
+
+    def test_ci_runs_on_a_new_machine_with_empty_lists(self):
+        for user, update_code in (0, 0), (1000, 0), (0, 100):
+            with self.subTest(user=user, update_code=update_code):
+                clone = self.clone(user, has_lists=False, update_code=update_code)
+                clone.fake(".ci/check-skips")
+                clone.fake(".ci/lint")
+                clone.fake("bin/ctest", "echo 100% tests passed out of 3")
+                self.assertEqual(clone.lab(script=".ci/run"), 0, clone.said)
+                self.assertEqual(clone.said.splitlines()[-1], "5 passed, 0 failed")
+                self.assertLessEqual({"zookeeper", "cmake", "qt6-base-dev"}, clone.installed())
+                self.assertEqual(bool(clone.calls("sudo")), user != 0)
+                for call in clone.calls("apt-get install"):
+                    self.assertIn("--no-remove", call.split())
 
 
 def available(gigabytes):
