@@ -12,22 +12,57 @@ aboutMinutes() {
     esac
 }
 
-# pendingCompilerCalls FOLDER [TARGET...]: how many times the build will call the compiler.
+# pendingCompilerCalls FOLDER [TARGET...]: prints "OUTPUT COST" for each long call that the build will make.
+# The cost is in seconds on a 2 GHz Xeon. It follows a batch's sources, target and last -O option, because the first
+# third of the batches takes half of the time.
 # A dry run of build.ninja stops at its own check for new files, so Ninja gets the same file under another name.
 pendingCompilerCalls() {
     local folder=$1
     shift
     ninja -C "$folder" build.ninja >/dev/null 2>&1 || true  # the real build reports a failure
     cp "$folder/build.ninja" "$folder/dry-run.ninja"
-    NINJA_STATUS='' ninja -C "$folder" -f dry-run.ninja -n "$@" 2>/dev/null | grep -cE "$longCall" || true
+    NINJA_STATUS='' ninja -C "$folder" -f dry-run.ninja -n -v "$@" 2>/dev/null |
+        awk -v folder="$folder" -v longOutput="$longOutput" '/ -c / {
+            output = level = ""
+            for (i = 1; i < NF; i++) {
+                if ($i == "-o") output = $(i + 1)
+                if ($i ~ /^-O.$/) level = $i
+            }
+            if (output !~ longOutput) next
+            perSource = 1.1
+            if (level == "-O0") perSource = 0.6
+            if (level == "-O3") perSource = 3.5
+            if (output ~ /zab_engine|^tests/) perSource *= 2
+            batch = folder "/" output
+            sub("CMakeFiles/[^/]*/", "", batch)
+            sub(/\.o$/, "", batch)
+            cost = output ~ /cmake_pch/ ? 20 : 2
+            while ((getline line <batch) > 0) if (line ~ /^#include.*\.cpp"/) cost += perSource
+            close(batch)
+            print output, int(cost)
+        }' || true
 }
 # The other compiler calls are for resources, and take a second.
-longCall='Building CXX object .*(batches/|cmake_pch|edited/|dir/(app|engine|ui)/)'
+longOutput='(batches/|cmake_pch|edited/|dir/(app|engine|ui)/)'
+longCall="Building CXX object .*$longOutput"
 
-# showProgress TOTAL: turns Ninja's output into one line for each compiler call, or for ten seconds without one.
-# Errors and warnings pass through. It ends at the line "exit N", and returns N.
+# costOf CALLS [OUTPUT]: the cost of all of these pending calls, or of the one with this output.
+costOf() { awk -v output="${2:-}" 'output == "" || $1 == output { sum += $2 } END { print sum + 0 }' <<<"$1"; }
+
+# secondsLeft ELAPSED COST_DONE COST_LEFT CALLS_LEFT JOBS: the calls that are still running count as half done.
+secondsLeft() {
+    local elapsed=$1 costDone=$2 costLeft=$3 callsLeft=$4 jobs=$5
+    local running=$((jobs - 1 < callsLeft ? jobs - 1 : callsLeft))
+    local begun=$((costLeft * running / callsLeft / 2))
+    echo $((elapsed * (costLeft - begun) / (costDone + begun)))
+}
+
+# showProgress TOTAL CALLS JOBS: turns Ninja's output into one line for each compiler call, or for ten seconds without
+# one. Errors and warnings pass through. It ends at the line "exit N", and returns N.
 showProgress() {
     local total=$1 done=0 start=$SECONDS left='' line waitingSince failed='' linesAfter=0 isKilled=''
+    local calls=$2 jobs=$3 cost costDone=0 seconds
+    cost=$(costOf "$calls")
     while true; do
         waitingSince=$SECONDS
         if ! IFS= read -r -t 10 line; then
@@ -43,9 +78,12 @@ showProgress() {
                 [[ $line =~ $longCall ]] || continue
                 [ -z "$failed" ] || continue
                 done=$((done + 1))
+                costDone=$((costDone + $(costOf "$calls" "${line##* }")))
                 # The first calls say little about the rest, because the cores are not all busy yet.
-                if [ "$done" -ge $((total / 6 + 2)) ] && [ "$done" -lt "$total" ]; then
-                    left=", $(aboutMinutes $(((SECONDS - start) * (total - done) / done))) left"
+                if [ "$done" -ge $((total / 6 + 2)) ] && [ "$done" -lt "$total" ] && [ "$costDone" -gt 0 ]; then
+                    seconds=$(secondsLeft $((SECONDS - start)) $costDone $((cost - costDone)) \
+                        $((total - done)) "$jobs")
+                    left=", $(aboutMinutes "$seconds") left"
                 else
                     left=''
                 fi
@@ -71,15 +109,17 @@ showProgress() {
 
 # buildWithProgress FOLDER JOBS [TARGET...]
 buildWithProgress() {
-    local folder=$1 jobs=$2 total status=0 secondsPerCall=17
+    local folder=$1 jobs=$2 calls total seconds status=0
     shift 2
-    total=$(pendingCompilerCalls "$folder" "$@")
+    calls=$(pendingCompilerCalls "$folder" "$@")
+    total=$(grep -c . <<<"$calls" || true)
     if [ "$total" -gt $((4 * jobs)) ]; then
-        say "compiling $total batches, $jobs at a time. Expect $(aboutMinutes $((total * secondsPerCall / jobs + 30)))," \
-            "or longer on an old computer."
+        seconds=$(($(costOf "$calls") / jobs))  # A recent processor needs little more than half of this.
+        say "compiling $total batches, $jobs at a time." \
+            "Expect $((seconds / 100 + 1)) to $((seconds / 55 + 2)) minutes, or longer on an old computer."
     fi
     {
         NINJA_STATUS='step ' cmake --build "$folder" --parallel "$jobs" ${1:+--target "$@"} 2>&1 || status=$?
         echo "exit $status"
-    } | showProgress "$total"
+    } | showProgress "$total" "$calls" "$jobs"
 }

@@ -337,13 +337,49 @@ class Build(unittest.TestCase):
         clone.lab("test")
         self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release"])
 
+    def replay(self, clone, batches, jobs):
+        """Builds on a made-up clock, and returns the second at which each compiler call ends."""
+        (clone.top / "build/batches").mkdir()
+        free_at, ends, commands = [0] * jobs, [], []
+        for target, name, level, sources, seconds in batches:
+            output = f"CMakeFiles/{target}.dir/" + (f"batches/{name}.cpp.o" if sources else "cmake_pch.hxx.pch")
+            (clone.top / f"build/batches/{name}.cpp").write_text('#include "a.cpp"\n' * sources)
+            commands.append(f'c++ -O2 {level} -o {output} -c "{clone.top}/build/batches/{name}.cpp"')
+            free_at.sort()
+            free_at[0] += seconds
+            ends.append((free_at[0], output))
+        ends.sort()
+        steps = [f"at {end}\nstep Building CXX object {output}\n" for end, output in ends]
+        (clone.top / "steps").write_text("step Generating a.moc\n" + "".join(steps))
+        (clone.top / "commands").write_text("\n".join(commands) + f"\nc++ -O2 {ends[-1][1]} -o zablab\n")
+        (clone.top / "clock").write_text("""unset SECONDS; SECONDS=0
+            read() { builtin read "$@" || return; [[ ${line:-} != "at "* ]] || SECONDS=${line#at }; }""")
+        clone.fake("bin/ninja", 'case "$*" in *" -v"*) cat commands ;; *) cat steps ;; esac')
+        clone.builds_by("cat steps")
+        code = clone.lab("test", CMAKE_BUILD_PARALLEL_LEVEL=str(jobs), BASH_ENV=str(clone.top / "clock"))
+        self.assertEqual(code, 0, clone.said)
+        return [end for end, _ in ends]
+
+    def test_the_estimates_fit_a_recorded_first_build(self):
+        lines = (ROOT / "tests/app/first_build.tsv").read_text().splitlines()
+        rows = [line.split() for line in lines if not line.startswith("#")]
+        batches = [(*names, int(sources), int(seconds)) for *names, sources, seconds, _ in rows]
+        for jobs in 1, 2, 4, 8:
+            with self.subTest(jobs=jobs):
+                clone = Clone(self, FEDORA)
+                ends = self.replay(clone, batches, jobs)
+                estimates = re.findall(r"(\d+) of \d+ compiled, (?:about|less than) (\w+) minutes? left", clone.said)
+                self.assertGreater(len(estimates), len(batches) / 2)
+                for done, minutes in estimates:
+                    left = (ends[-1] - ends[int(done) - 1]) / 60
+                    self.assertAlmostEqual(1 if minutes == "a" else int(minutes), left, delta=1 + left / 4)
+                least, most = re.search(r"Expect (\d+) to (\d+) minutes", clone.said).groups()
+                self.assertTrue(int(least) <= ends[-1] / 60 <= int(most), (least, ends[-1] / 60, most))
+
     def test_a_long_build_says_how_long_it_takes_and_how_far_it_is(self):
         clone = Clone(self, FEDORA)
-        steps = "; ".join(f"echo \"${{NINJA_STATUS}}Building CXX object x/batches/b_{n}.cpp.o\"" for n in range(40))
-        clone.fake("bin/ninja", steps)
-        clone.builds_by(f'echo "${{NINJA_STATUS}}Generating a.moc"; {steps}')
-        self.assertEqual(clone.lab("test", CMAKE_BUILD_PARALLEL_LEVEL="2"), 0, clone.said)
-        self.assertRegex(clone.said, r"compiling 40 batches, 2 at a time. Expect about \d minutes")
+        self.replay(clone, [("x", f"b_{n}", "-O2", 20, 30) for n in range(40)], 2)
+        self.assertRegex(clone.said, r"compiling 40 batches, 2 at a time. Expect \d+ to \d+ minutes")
         self.assertRegex(clone.said, r"(?s)1 of 40 compiled\n.*20 of 40 compiled, .* left\n.*40 of 40 compiled\n")
         self.assertNotIn("a.moc", clone.said)
 
