@@ -142,6 +142,10 @@ class Lab(unittest.TestCase):
         command = next(line for line in clone.said.splitlines() if "brew" in line).split("run:  ")[1]
         self.assertIn(command, " ".join((ROOT / ".github/workflows/build.yml").read_text().split()))
 
+    def test_a_workflow_leaves_the_compiler_on_ubuntu_to_the_script(self):
+        commands = re.findall(r"name: ubuntu.* test: (.*) }", (ROOT / ".github/workflows/build.yml").read_text())
+        self.assertIn("env -u CI ./lab test", commands)
+
     def test_a_moved_clone_is_configured_anew_with_the_oldest_cmake(self):
         clone = Clone(self, FEDORA)
         clone.lab("test")
