@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lab asks about any moment: known moments get their question, and a judge tries to refute what is asked in random
-// ones.
+// The lab asks about any moment. Known moments get their question here, and random_quiz.h judges random ones.
 #include "tests/engine/teaching/quiz/quiz_judge.h"
 #include "tests/engine/teaching/quiz/quiz_states.h"
-#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -82,7 +80,7 @@ private slots:
 
     void underLoadTheStepsAreBounded() {
         const PlayedRun run = played("servers 7\nstart all\nrun 1s\nC1 connect\nC1 load outstanding 20\nrun 200ms\n");
-        for (std::size_t kind = 0; kind < kKinds.size(); ++kind) {
+        for (std::size_t kind = 0; kind < static_cast<std::size_t>(QuizKind::Count_); ++kind) {
             const QuizAttempt attempt = quizOf(run, static_cast<QuizKind>(kind), 1, english);
             QVERIFY(attempt.steps <=
                     QuizAttempt::kMostSteps * (attempt.outcome == Outcome::Unfit ? 1 : 2 + Question::kOtherSeeds));
@@ -108,42 +106,8 @@ private slots:
         QCOMPARE(objection("run until", "fsync S2 6ms\nrun until"), "the question does not tell of fsync S2 6ms");
     }
 
-    /// ZAB_SHOW=1 prints every question.
-    void noQuestionIsRefuted() {
-        const std::vector<std::uint64_t> seeds = tests::seedsToTry(15, 10000);
-        const int first = static_cast<int>(seeds.front()), last = static_cast<int>(seeds.back());
-        std::vector<Tally> tallies(kKinds.size());
-        for (int seed = first; seed <= last; ++seed) {
-            const QuizState state(static_cast<std::uint64_t>(seed));
-            for (std::size_t kind = 0; kind < kKinds.size(); ++kind) judge(state.run(), seed, kind, tallies[kind]);
-        }
-        Tally sum;
-        for (std::size_t kind = 0; kind < kKinds.size(); ++kind) {
-            const Tally& t = tallies[kind];
-            qInfo("%-12s states %d, asked %d, unclear %d, chance %d, refuted %d, overturned %d", kKinds.at(kind),
-                  last - first + 1, t.asked, t.unclear, t.chance, t.refuted, t.overturned);
-            sum.asked += t.asked, sum.refuted += t.refuted, sum.overturned += t.overturned,
-                sum.firstIsRight += t.firstIsRight, sum.byChance += t.byChance;
-            QVERIFY2(t.asked > 0 || first > 1 || last < 40, kKinds.at(kind));
-        }
-        QCOMPARE(sum.refuted, 0);
-        // Twenty seeds cannot see what happens once in a hundred branches.
-        QVERIFY(sum.overturned * 200 <= sum.asked);
-        QVERIFY(sum.asked < 200 || std::abs(sum.firstIsRight - sum.byChance) < 0.08 * sum.asked);
-    }
-
 private:
     using Outcome = QuizAttempt::Outcome;
-    struct Tally {
-        int asked = 0, unclear = 0, chance = 0, refuted = 0, overturned = 0, firstIsRight = 0;
-        double byChance = 0;  ///< so often the first option would be right if the order told nothing
-    };
-    static constexpr int kFurtherSeeds = 5;
-    static constexpr std::array kKinds{"election",     "openProposal", "staleRead", "start",     "write",
-                                       "newcomer",     "sync",         "lockHeir",  "herd",      "leaderCrash",
-                                       "ephemeral",    "watch",        "partition", "slowDisks", "nextZxid",
-                                       "readAfterCut", "crashes",      "applied"};
-    static_assert(kKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
     const std::string kServing = "servers 3\nstart all\nrun until quiet\nC1 connect S3\nrun until quiet\n";
     const std::string kThreeLogs =
         "servers 3\ndisk S1 accepted 2 current 2 log 1.1-1.2 2.1\ndisk S2 accepted 1 current 1 log 1.1-1.5\ndisk S3 accepted 1 current 1 log 1.1\n";
@@ -168,29 +132,6 @@ private:
         for (std::uint64_t variation = 0; variation < 12; ++variation)
             lines += formatStatements(quizOf(run, kind, variation, english).statements);
         return QString::fromStdString(lines);
-    }
-
-    static void judge(const PlayedRun& run, int seed, std::size_t kind, Tally& tally) {
-        const QuizAttempt attempt =
-            quizOf(run, static_cast<QuizKind>(kind), static_cast<std::uint64_t>(seed) * kKinds.size() + kind, english);
-        tally.unclear += attempt.outcome == Outcome::Unclear ? 1 : 0;
-        tally.chance += attempt.outcome == Outcome::Chance ? 1 : 0;
-        if (attempt.outcome != Outcome::Asked) return;
-        ++tally.asked;
-        const QuizJudge judge(run, attempt.statements, static_cast<QuizKind>(kind));
-        QString objection = judge.objection();
-        if (!objection.isEmpty()) {
-            ++tally.refuted;
-        } else {
-            tally.firstIsRight += judge.right() == 0 ? 1 : 0;
-            tally.byChance += 1.0 / static_cast<double>(judge.options());
-            if (judge.isOverturned(kFurtherSeeds)) ++tally.overturned, objection = "a further seed overturns it";
-        }
-        if (!objection.isEmpty())
-            qInfo("%s: %s. ZAB_SEED=%d ZAB_SHOW=1 build/tests/tst_quiz noQuestionIsRefuted", kKinds.at(kind),
-                  qPrintable(objection), seed);
-        if (qEnvironmentVariableIsSet("ZAB_SHOW"))
-            std::printf("# %s %d\n%s", kKinds.at(kind), seed, formatStatements(attempt.statements).c_str());
     }
 };
 

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A judge tries to refute the questions that the lab asks at random moments. ZAB_SHOW=1 prints every question.
+#pragma once
+
+#include "tests/engine/teaching/quiz/quiz_judge.h"
+#include "tests/engine/teaching/quiz/quiz_states.h"
+#include "tests/sample.h"
+
+#include <QtTest>
+
+namespace zab::tests {
+
+/// Each subject has its own test program, because all of them together come close to the time limit with ZAB_ALL=1.
+enum class QuizSubject : std::uint8_t { Leaders, Writes, Clients };
+
+class RandomQuiz {
+public:
+    static void verifyThatNothingIsRefuted(QuizSubject subject) {
+        const std::vector<std::uint64_t> seeds = seedsToTry(15, 10000);
+        std::map<std::size_t, Tally> tallies;
+        for (const std::uint64_t seed : seeds) {
+            const QuizState state(seed);
+            for (std::size_t kind = 0; kind < kKinds.size(); ++kind)
+                if (kKinds.at(kind).subject == subject) judge(state.run(), seed, kind, tallies[kind]);
+        }
+        const bool reachesEveryKind = seeds.front() == 1 && seeds.back() >= 40;
+        Tally sum;
+        for (const auto& [kind, tally] : tallies) {
+            const char* name = kKinds.at(kind).name;
+            qInfo("%-12s asked %d, unclear %d, chance %d, refuted %d, overturned %d", name, tally.asked, tally.unclear,
+                  tally.chance, tally.refuted, tally.overturned);
+            sum.asked += tally.asked;
+            sum.refuted += tally.refuted;
+            sum.overturned += tally.overturned;
+            sum.firstIsRight += tally.firstIsRight;
+            sum.byChance += tally.byChance;
+            QVERIFY2(tally.asked > 0 || !reachesEveryKind, name);
+        }
+        QCOMPARE(sum.refuted, 0);
+        // Twenty seeds cannot see what happens once in a hundred branches.
+        QVERIFY(sum.overturned * 200 <= sum.asked);
+        QVERIFY(sum.asked < 200 || std::abs(sum.firstIsRight - sum.byChance) < 0.08 * sum.asked);
+    }
+
+private:
+    struct Tally {
+        int asked = 0, unclear = 0, chance = 0, refuted = 0, overturned = 0, firstIsRight = 0;
+        double byChance = 0;  ///< The first option would be right this often if the order told nothing.
+    };
+    struct Kind {
+        const char* name;
+        QuizSubject subject;
+    };
+    static constexpr int kFurtherSeeds = 5;
+    static constexpr std::array kKinds{
+        Kind{"election", QuizSubject::Leaders},  Kind{"openProposal", QuizSubject::Writes},
+        Kind{"staleRead", QuizSubject::Clients}, Kind{"start", QuizSubject::Leaders},
+        Kind{"write", QuizSubject::Writes},      Kind{"newcomer", QuizSubject::Leaders},
+        Kind{"sync", QuizSubject::Writes},       Kind{"lockHeir", QuizSubject::Clients},
+        Kind{"herd", QuizSubject::Clients},      Kind{"leaderCrash", QuizSubject::Leaders},
+        Kind{"ephemeral", QuizSubject::Clients}, Kind{"watch", QuizSubject::Clients},
+        Kind{"partition", QuizSubject::Leaders}, Kind{"slowDisks", QuizSubject::Writes},
+        Kind{"nextZxid", QuizSubject::Writes},   Kind{"readAfterCut", QuizSubject::Clients},
+        Kind{"crashes", QuizSubject::Leaders},   Kind{"applied", QuizSubject::Writes},
+    };
+    static_assert(kKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
+
+    static void judge(const PlayedRun& run, std::uint64_t seed, std::size_t kind, Tally& tally) {
+        using Outcome = QuizAttempt::Outcome;
+        const QuizAttempt attempt = quizOf(run, static_cast<QuizKind>(kind), (seed * kKinds.size()) + kind, english);
+        tally.unclear += attempt.outcome == Outcome::Unclear ? 1 : 0;
+        tally.chance += attempt.outcome == Outcome::Chance ? 1 : 0;
+        if (attempt.outcome != Outcome::Asked) return;
+        ++tally.asked;
+        const QuizJudge judge(run, attempt.statements, static_cast<QuizKind>(kind));
+        QString objection = judge.objection();
+        if (!objection.isEmpty()) {
+            ++tally.refuted;
+        } else {
+            tally.firstIsRight += judge.right() == 0 ? 1 : 0;
+            tally.byChance += 1.0 / static_cast<double>(judge.options());
+            if (judge.isOverturned(kFurtherSeeds)) {
+                ++tally.overturned;
+                objection = "a further seed overturns it";
+            }
+        }
+        const char* name = kKinds.at(kind).name;
+        if (!objection.isEmpty())
+            qInfo("%s: %s. ZAB_SEED=%d ZAB_SHOW=1 %s", name, qPrintable(objection), static_cast<int>(seed),
+                  QTest::currentAppName());
+        if (qEnvironmentVariableIsSet("ZAB_SHOW"))
+            std::printf("# %s %d\n%s", name, static_cast<int>(seed), formatStatements(attempt.statements).c_str());
+    }
+};
+
+}  // namespace zab::tests
