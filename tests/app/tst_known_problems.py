@@ -218,6 +218,12 @@ class Summaries(Logs):
         self.assertIn("S2 was refused at the election port", self.found(log)["likely_causes"][0]["text"])
         self.assertNotIn("down or frozen", self.summary(log))
 
+    def test_sessions_that_expire_together_get_one_count(self):
+        log = server("Follower sid: 1 : info : 192.0.2.1:2888:3888", level="INFO")
+        for session in ("0x100000a00000001", "0x100000a00000002", "0x200000a00000001"):
+            log += server(f"Expiring session {session}, timeout of 6000ms exceeded", 1, "INFO")
+        self.assertEqual(set(re.findall(r"(\d+) sessions expired", self.summary(log))), {"3"})
+
     def test_connections_that_keep_breaking_are_no_crash(self):
         log = "".join(server("Connection broken for id 3, my id = 2\njava.io.EOFException", at) for at in (0, 4, 12))
         self.assertIn("proxy", self.summary(log))

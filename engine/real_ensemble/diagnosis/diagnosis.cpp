@@ -123,18 +123,6 @@ private:
     std::vector<bool> m_flags;
 };
 
-/// A follower forwards its clients' heartbeats. If the follower is cut off, the sessions of healthy clients expire.
-const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
-                                       WallTime patience) {
-    const WallTime lastHeard = expiry.at - expiry.number;
-    for (const IncidentEvent& one : incidentEventsBetween(all, lastHeard, lastHeard + patience + kSlackMs)) {
-        const bool isTimeout =
-            one.what == IncidentEventKind::LeaderTimedOut || one.what == IncidentEventKind::TimedOutOnLeader;
-        if (isTimeout && expiry.peer != kNoServer && involves(one, expiry.peer)) return &one;
-    }
-    return nullptr;
-}
-
 /// An excerpt may be too short to show an outage, and still show that the server that went down was the leader.
 const IncidentEvent* lossOfLeaderAt(const std::vector<IncidentEvent>& all, const IncidentEvent& down) {
     for (const IncidentEvent& one : incidentEventsBetween(all, down.at - kSlackMs, down.at + kSlackMs))

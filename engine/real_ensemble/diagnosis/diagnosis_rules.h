@@ -42,4 +42,8 @@ CauseMatch explainDelay(const Incident& incident, const std::vector<IncidentEven
 /// Adds the known problems to `causes`, and drops the causes that those problems explain better.
 void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes);
 
+/// A follower forwards its clients' heartbeats. If the follower is cut off, the sessions of healthy clients expire.
+const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
+                                       WallTime patience);
+
 }  // namespace zab::real

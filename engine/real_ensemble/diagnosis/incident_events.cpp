@@ -2,6 +2,7 @@
 #include "engine/real_ensemble/diagnosis/incident_events.h"
 
 #include "engine/core/base/split.h"
+#include "engine/real_ensemble/diagnosis/diagnosis_rules.h"
 
 #include <algorithm>
 
@@ -230,12 +231,27 @@ IncidentEvent downEvent(MyId server, const Interval& down) {
     return {IncidentEventKind::WentDown, from, {server}, down.evidence, kNoServer, doubt};
 }
 
+const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
+                                       WallTime patience) {
+    const WallTime lastHeard = expiry.at - expiry.number;
+    for (const IncidentEvent& one : incidentEventsBetween(all, lastHeard, lastHeard + patience + kSlackMs)) {
+        const bool isTimeout =
+            one.what == IncidentEventKind::LeaderTimedOut || one.what == IncidentEventKind::TimedOutOnLeader;
+        if (isTimeout && expiry.peer != kNoServer && involves(one, expiry.peer)) return &one;
+    }
+    return nullptr;
+}
+
 std::vector<IncidentEvent> incidentEventsOf(const Incident& incident) {
     std::vector<IncidentEvent> all;
     for (const Election& election : incident.elections) addElection(election, incident.end, all);
     addSymptoms(incident, all);
     for (const ServerHistory& server : incident.servers) addRoles(server, all);
     std::ranges::stable_sort(all, {}, &IncidentEvent::at);
+    // Sessions that expire together are counted apart only if their server is the reason.
+    for (IncidentEvent& one : all)
+        if (one.what == IncidentEventKind::Expired && !silenceOfServerAt(all, one, patienceOf(incident)))
+            one.peer = kNoServer;
     std::vector<IncidentEvent> merged;
     for (const IncidentEvent& one : all)
         if (!goesWithoutSaying(one, all)) mergeInto(merged, one);

@@ -97,6 +97,8 @@ const char* eventTextOf(const IncidentEvent& one) {
         return QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6, %3 after its election.");
     if (one.what == IncidentEventKind::SteppedDown && one.text.empty())
         return QT_TRANSLATE_NOOP("Incident", "%1 stepped down.");
+    if (one.what == IncidentEventKind::Expired && one.count > 1 && one.peer != kNoServer)
+        return QT_TRANSLATE_NOOP("Incident", "%5 sessions on %2 expired.");
     if (one.what == IncidentEventKind::Expired && one.count > 1)
         return QT_TRANSLATE_NOOP("Incident", "%5 sessions expired.");
     if (one.what == IncidentEventKind::Expired && one.number == 0)
