@@ -218,6 +218,22 @@ class Summaries(Logs):
         self.assertIn("S2 was refused at the election port", self.found(log)["likely_causes"][0]["text"])
         self.assertNotIn("down or frozen", self.summary(log))
 
+    def test_election_connections_that_are_closed_again_and_again_point_to_a_proxy(self):
+        for ending in ("\njava.net.SocketException: Connection reset", "\njava.io.EOFException: null",
+                       ", error = \njava.io.EOFException", ", error = \njava.io.IOException: Channel eof",
+                       ", error = java.io.IOException: Channel eof"):
+            for times in (["00,120"], ["00,120", "00,125"], ["00,120", "04,000"], ["00,120", "00,320", "00,720"]):
+                with self.subTest(ending=ending, times=times):
+                    log = server("LOOKING", level="INFO", myid=3)
+                    for time in times:
+                        for peer in (1, 2):
+                            broken = server(f"Connection broken for id {peer}, my id = 3{ending}", myid=3)
+                            log += broken.replace("00,100", time)
+                    log += server("Notification time out: 6400", 7, "INFO", 3)
+                    summary, is_crash = self.summary(log), times[-1] < "00,200"
+                    self.assertEqual("points to a proxy" in summary, not is_crash, summary)
+                    self.assertEqual("went down" in summary, is_crash, summary)
+
     def test_sessions_that_expire_together_get_one_count(self):
         log = server("Follower sid: 1 : info : 192.0.2.1:2888:3888", level="INFO")
         for session in ("0x100000a00000001", "0x100000a00000002", "0x200000a00000001"):

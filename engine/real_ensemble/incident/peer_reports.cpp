@@ -20,6 +20,7 @@ struct Sign {
     const LogFact* vote = nullptr;  ///< set if the sign is a notification
     bool isHangUp = false;          ///< the server's host closed a connection, as it does when a process exits
     MyId witness = kNoServer;
+    bool mayBeRejection = false;
 
     [[nodiscard]] bool isLoss() const { return role == Role::Down || role == Role::Unknown; }
 };
@@ -40,10 +41,10 @@ std::optional<Sign> signIn(const LogFact& fact, const ServerHistory& writer, con
             sign.leader = writer.id;
             return sign;
         case FactKind::ChannelBroken:
-            if (!mentions(fact.text, "EOFException") && !mentions(fact.text, "reset")) return std::nullopt;
+            sign.isHangUp = mentions(fact.text, "EOFException") || mentions(fact.text, "Channel eof");
+            if (!sign.isHangUp && !mentions(fact.text, "reset")) return std::nullopt;
             sign.role = Role::Down;
             sign.witness = writer.id;
-            sign.isHangUp = mentions(fact.text, "EOFException");
             return sign;
         case FactKind::CannotReach:
             if (!mentions(fact.text, "ConnectException") || isTimeoutText(fact.text)) return std::nullopt;
@@ -72,19 +73,39 @@ bool keepsAnotherLearner(const Incident& incident, const LostContact& lost) {
     });
 }
 
+/// Only a server that looks for a leader keeps connecting, and it does so at least once a minute.
+void notePersistentHangUps(Incident& incident, const Sign& before, const Sign& sign) {
+    const Interval* own = intervalAt(*withId(incident.servers, sign.witness), sign.at);
+    const bool hasLeader = own && (own->role == Role::Leading || isLearner(own->role));
+    if (hasLeader || sign.at - before.at > kLongestTrustedSearchMs) return;
+    for (FoundProblem& found : incident.problems)
+        if (found.known->id == "peer-hangs-up" && !found.servers.empty() && found.servers.front() == sign.witness)
+            found.isPersistent = true;
+}
+
 /// A process ends only once. If connections keep breaking with no refusal between them, something still accepts them.
-Signs withoutRepeatedHangUps(const Signs& signs) {
+Signs withoutRepeatedHangUps(Incident& incident, const Signs& signs) {
+    constexpr std::size_t kMostBreaksOfACrash = 2;  // a dying process may still accept one more connection
     Signs kept;
-    const auto isBreak = [](const Sign& sign) { return sign.role == Role::Down && !sign.beganEarlier; };
+    const auto isBreak = [](const Sign& sign) { return sign.witness != kNoServer; };
     for (auto first = signs.begin(); first != signs.end();) {
         const auto last = std::find_if_not(first, signs.end(), isBreak);
-        const bool repeats = std::adjacent_find(first, last, [](const Sign& one, const Sign& next) {
-                                 return next.at - one.at > kReactionMs && one.witness == next.witness;
-                             }) != last;
+        std::map<MyId, std::vector<const Sign*>> byWitness;
+        bool repeats = false;
+        for (const Sign& sign : std::span(first, last)) {
+            std::vector<const Sign*>& earlier = byWitness[sign.witness];
+            const WallTime lasted = earlier.empty() ? 0 : sign.at - earlier.front()->at;
+            if (lasted > (earlier.size() < kMostBreaksOfACrash ? kReactionMs : kJitterMs)) {
+                repeats = true;
+                notePersistentHangUps(incident, *earlier.back(), sign);
+            }
+            earlier.push_back(&sign);
+        }
         const auto next = last == signs.end() ? last : last + 1;
         kept.insert(kept.end(), repeats ? last : first, next);
         first = next;
     }
+    std::erase_if(kept, [](const Sign& sign) { return sign.mayBeRejection; });
     return kept;
 }
 
@@ -115,17 +136,18 @@ Signs withoutMisleadingSigns(const Signs& signs) {
     return kept;
 }
 
-std::map<MyId, Signs> signsIn(const Incident& incident, const ServerLogs& logs) {
+std::map<MyId, Signs> signsIn(Incident& incident, const ServerLogs& logs) {
     std::map<MyId, Signs> signs;
     for (std::size_t i = 0; i < logs.size(); ++i) {
         const ServerHistory& writer = incident.servers[i];
         std::set<MyId> heardFrom;
         for (const LogFact& fact : logs[i].facts) {
             const ServerHistory* subject = fact.peer == writer.id ? nullptr : withId(incident.servers, fact.peer);
-            const std::optional<Sign> sign = subject ? signIn(fact, writer, *subject) : std::nullopt;
+            std::optional<Sign> sign = subject ? signIn(fact, writer, *subject) : std::nullopt;
             if (!sign) continue;
             if (!sign->isLoss()) heardFrom.insert(fact.peer);
-            if (heardFrom.contains(fact.peer) || !mayBeRejection(*sign, writer)) signs[fact.peer].push_back(*sign);
+            sign->mayBeRejection = !heardFrom.contains(fact.peer) && mayBeRejection(*sign, writer);
+            signs[fact.peer].push_back(*sign);
         }
         for (const Interval& interval : writer.intervals) {
             if (!isLearner(interval.role) || !interval.servesFrom) continue;
@@ -143,7 +165,7 @@ std::map<MyId, Signs> signsIn(const Incident& incident, const ServerLogs& logs) 
     signs.erase(kNoServer);
     for (auto& [id, ofServer] : signs) {
         std::ranges::stable_sort(ofServer, {}, &Sign::noticed);
-        ofServer = withoutMisleadingSigns(withoutRepeatedHangUps(ofServer));
+        ofServer = withoutMisleadingSigns(withoutRepeatedHangUps(incident, ofServer));
     }
     return signs;
 }

@@ -115,6 +115,7 @@ struct FoundProblem {
     std::vector<std::string> quotes = {};  ///< of the first record: its message, exception and root cause
     Evidence evidence = {};
     bool isClients = false;
+    bool isPersistent = false;  ///< the course of events shows that each new attempt failed in this way
 };
 
 /// An exit reason, an error or a warning that no fact accounts for. It stands for all that differ only in numbers.

@@ -60,6 +60,7 @@ constexpr LogPattern kPatterns[] = {
     {"Received connection request {text}", ElectionRequest},
     {"{me} is accepting connections now, my election bind port: {text}", Member},
     {"My election bind port: {text}", Member},
+    {"Connection broken for id {peer}, my id = {me}, error = {text}", ChannelBroken, Use::FactWithException},
     {"Connection broken for id {peer}, my id = {me}", ChannelBroken, Use::FactWithException},
     {"Connection broken for id {*}my id = {me}", Member, Use::Identity},
     {"Send worker leaving thread id {*}my id = {me}", Member, Use::Identity},

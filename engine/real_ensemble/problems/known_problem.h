@@ -36,7 +36,8 @@ struct KnownProblem {     // NOLINT(clang-analyzer-optin.performance.Padding): a
     /// For a pause, which is harmless unless it costs a connection: the rows that show such a loss, joined by "|".
     /// The first of them that is found decides.
     std::string_view explains = {};
-    std::string_view ruledOutBy = {};  ///< a row that shows that this one is not about ZooKeeper
+    std::string_view ruledOutBy = {};       ///< a row that shows that this one is not about ZooKeeper
+    const char* persistentCause = nullptr;  ///< replaces `cause` if FoundProblem::isPersistent
 };
 
 /// Who wrote a record, and what it was doing.

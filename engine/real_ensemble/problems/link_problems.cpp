@@ -65,7 +65,10 @@ constexpr KnownProblem kLinkProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "Read the other server's log, in case it stopped, keeps restarting, or rejects this one. A proxy or sidecar in between does the same when it cannot reach the server: exclude these ports from it, or set quorumListenOnAllIPs=true."),
-     .setting = "quorumListenOnAllIPs"},
+     .setting = "quorumListenOnAllIPs",
+     .persistentCause = QT_TRANSLATE_NOOP(
+         "Incident",
+         "%1 kept losing election connections that the other side had accepted. That points to a proxy in between, such as a sidecar or a port forwarder, or to a server that rejects these connections.")},
     {.id = "no-call-back",
      .harm = Harm::Follows,
      .signs = "Have smaller server identifier",

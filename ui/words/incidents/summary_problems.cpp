@@ -12,9 +12,10 @@ namespace {
 
 QString problemSentences(const Incident& incident, const Diagnosis& cause) {
     const FoundProblem& found = *cause.problem;
+    const char* sentence = found.isPersistent ? found.known->persistentCause : found.known->cause;
     QStringList sentences{
-        filledText(found.known->cause, {cause.servers.empty() ? QCoreApplication::translate("Incident", "the server")
-                                                              : serversText(incident, {cause.servers.front()})})};
+        filledText(sentence, {cause.servers.empty() ? QCoreApplication::translate("Incident", "the server")
+                                                    : serversText(incident, {cause.servers.front()})})};
     std::vector<MyId> others;
     addServers(others, found.servers);
     if (!cause.servers.empty()) std::erase(others, cause.servers.front());
