@@ -15,11 +15,11 @@ namespace {
 real::LogFacts readLogInChunks(std::string_view bytes, std::size_t chunk, std::size_t factBytes) {
     real::LogCollector collector(factBytes);
     collector.beginFile("zk1.log");
-    real::LineOrder order(collector);
-    real::LineStream stream([&](std::string_view line) { order.addLine(line, stream.isLineClean()); });
+    real::LineJoiner joiner(collector);
+    real::LineStream stream([&](std::string_view line) { joiner.addLine(line, stream.isLineClean()); });
     for (std::size_t at = 0; at < bytes.size(); at += chunk) stream.feed(bytes.substr(at, chunk));
     stream.finish();
-    order.finish();
+    joiner.finish();
     collector.endFile(stream.bytes(), true);
     return collector.finish();
 }

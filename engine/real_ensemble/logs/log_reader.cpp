@@ -198,8 +198,8 @@ private:
     /// A file that `matters` is named in the summary even if it is no log.
     Slices<> readLines(const std::string& path, bool matters, const ByteSource& source) {
         collector.beginFile(path, matters);
-        LineOrder order(collector);
-        LineStream stream([&](std::string_view line) { order.addLine(line, stream.isLineClean()); });
+        LineJoiner joiner(collector);
+        LineStream stream([&](std::string_view line) { joiner.addLine(line, stream.isLineClean()); });
         while (stream.damage().empty() && (matters || !collector.looksBinary())) {
             if (!goesOn()) {
                 m_reading.problem = {ReadProblem::Kind::Canceled, path, {}};
@@ -211,7 +211,7 @@ private:
             co_yield {};
         }
         stream.finish();
-        order.finish();
+        joiner.finish();
         const bool isBinary = collector.looksBinary();
         collector.endFile(stream.bytes(), matters && !isBinary);
         if (!stream.damage().empty())
@@ -266,14 +266,14 @@ LogReading readLogs(const std::vector<std::string>& paths, const ReadProgress& p
 Slices<LogFacts> readLogTextInSlices(std::string_view text, const std::string& name) {
     LogCollector collector;
     collector.beginFile(name);
-    LineOrder order(collector);
-    LineStream stream([&](std::string_view line) { order.addLine(line, stream.isLineClean()); });
+    LineJoiner joiner(collector);
+    LineStream stream([&](std::string_view line) { joiner.addLine(line, stream.isLineClean()); });
     for (std::size_t at = 0; at < text.size(); at += kLogChunk) {
         stream.feed(text.substr(at, kLogChunk));
         co_yield {};
     }
     stream.finish();
-    order.finish();
+    joiner.finish();
     collector.endFile(stream.bytes(), true);
     co_return collector.finish();
 }

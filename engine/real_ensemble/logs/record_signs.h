@@ -21,6 +21,7 @@ public:
     /// Whether a phrase was found that some row asks for, and not only one of a context.
     [[nodiscard]] bool isTelling() const { return !m_rows.empty(); }
     [[nodiscard]] bool empty() const { return m_seen.none(); }
+    [[nodiscard]] std::size_t size() const { return m_seen.count(); }
 
     struct Reading {
         const KnownProblem* problem = nullptr;
