@@ -198,6 +198,7 @@ real::IncidentRemarks remarksOn(const real::LoadedIncident& loaded) {
     const real::Summary summary = real::summarize(loaded.incident);
     for (const real::SummaryLine& finding : summary.causes().findings)
         if (!finding.isDetail) remarks.causes.push_back({finding.text.toStdString(), finding.at, finding.evidence});
+    if (summary.hasWarning) remarks.warnings.push_back(summary.sections.front().findings.front().text.toStdString());
     for (const real::ReadProblem& warning : loaded.warnings)
         remarks.warnings.push_back(real::problemText(warning).toStdString());
     return remarks;

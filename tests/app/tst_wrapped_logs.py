@@ -111,5 +111,28 @@ class Wrapped(Logs):
             self.assertEqual(self.found("\n".join(excerpt))["line_counts"]["not_understood"], 2, excerpt)
 
 
+class NotUnderstood(Logs):
+    HEADING = "Much of the input was not understood"
+
+    def test_the_warning_comes_first_in_every_format(self):
+        logs = {**PAUSED, "zk2.log": wrapped(PAUSED["zk2.log"], fold, 45)}
+        self.assertEqual(self.zab(logs).splitlines()[2], self.HEADING)
+        for option in ("--markdown", "--html"):
+            report = self.folder() / option.lstrip("-")
+            self.zab(logs, option, report)
+            self.assertRegex(report.read_text(encoding="utf-8"), f"(?s){self.HEADING}.*Likely cause")
+        found = self.found(logs)
+        self.assertIn("did not understand {not_understood} of the {read} lines".format(**found["line_counts"]),
+                      found["warnings"][0])
+        self.assertNotIn("did not understand", found["likely_causes"][0]["text"])
+
+    def test_ordinary_input_gets_no_warning(self):
+        broker = "[2026-03-02 10:00:00,100] INFO Rolled a new segment (kafka.log.LocalLog)\n" * 900
+        post = "Hello,\nwe get this:\n" + server("Disk is odd") + "Thanks!\n"
+        program = "\tsome.setting = 1\n" * 200 + client("Session 0x1 has expired")
+        for logs in ({**PAUSED, "zk1.log": PAUSED["zk1.log"] + broker.encode()}, post, program):
+            self.assertNotIn(self.HEADING, self.summary(logs))
+
+
 if __name__ == "__main__":
     main()

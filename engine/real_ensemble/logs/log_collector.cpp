@@ -77,6 +77,7 @@ void LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
     counts.loose += m_fileCounts.loose;
     counts.records += m_fileCounts.records;
     counts.notUnderstood += m_fileCounts.notUnderstood;
+    counts.foreign += m_fileCounts.foreign;
     counts.unattributed += m_fileCounts.unattributed;
     if (!m_facts.firstNotUnderstood) m_facts.firstNotUnderstood = m_firstNotUnderstood;
     m_facts.files.push_back(m_path);
@@ -196,10 +197,14 @@ void LogCollector::closeRecord(Source& source) {
     if (lines == 0) return;
     const OpenRecord::Part& head = source.record.parts().front();
     const bool needsClient = reading.problem != nullptr && reading.problem->needsClientLog;
-    if (reading.isClients || (needsClient && m_fileCounts.client > 0)) m_fileCounts.client += lines;
-    else if (reading.problem != nullptr ? !needsClient : reading.isServers && !source.hasRecords)
+    if (reading.isClients || (needsClient && m_fileCounts.client > 0)) {
+        m_fileCounts.client += lines;
+    } else if (reading.problem != nullptr ? !needsClient : reading.isServers && !source.hasRecords) {
         m_fileCounts.loose += lines;
-    else addNotUnderstood(lines, head.number, head.line);
+    } else {
+        addNotUnderstood(lines, head.number, head.line);
+        if (!reading.isServers && source.record.source == OpenRecord::Source::OtherLog) m_fileCounts.foreign += lines;
+    }
 }
 
 RecordSigns::Reading LogCollector::tally(OpenRecord& record, PieceWriter* writer) {

@@ -100,6 +100,7 @@ struct LineCounts {
     std::int64_t loose = 0;          ///< those of a server or its start script that lack a time or a known layout
     std::int64_t records = 0;        ///< of a server, without their stack traces
     std::int64_t notUnderstood = 0;  ///< none of those, and not blank
+    std::int64_t foreign = 0;        ///< the part of notUnderstood that is records of other programs
     std::int64_t unattributed = 0;   ///< records that were left out because no server is known
     std::int64_t droppedFacts = 0;   ///< left out to stay within the memory limit
 

@@ -50,7 +50,25 @@ Summary allSectionsOf(const Incident& incident) {
              limitSection(incident, incidentEvents)}};
 }
 
-Summary tidied(Summary summary) {
+/// A few lines of prose around a paste are ordinary, and so is all that a client or another program logs.
+bool isMuchNotUnderstood(const LineCounts& counts) {
+    constexpr std::int64_t kFewLines = 20;
+    const std::int64_t unread = counts.notUnderstood - counts.foreign;
+    return counts.zooKeeper + counts.loose > counts.client && unread >= kFewLines && 5 * unread >= counts.lines;
+}
+
+SummarySection warningSection(const Incident& incident) {
+    const QString text = QCoreApplication::translate(
+        "Incident",
+        "ZabLab did not understand %1 of the %2 lines, so this summary may be wrong. If the lines were wrapped or changed when they were copied, use the original log files.");
+    return {QCoreApplication::translate("Incident", "Much of the input was not understood"),
+            {{text.arg(incident.counts.notUnderstood).arg(incident.counts.lines),
+              {Certainty::Unknown, {incident.firstNotUnderstood}}}}};
+}
+
+Summary finishedSummary(Summary summary, const Incident& incident) {
+    summary.hasWarning = isMuchNotUnderstood(incident.counts);
+    if (summary.hasWarning) summary.sections.insert(summary.sections.begin(), warningSection(incident));
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)
         for (SummaryLine& finding : section.findings) dropRepeatedLines(finding.evidence);
@@ -59,7 +77,7 @@ Summary tidied(Summary summary) {
 
 }  // namespace
 
-Summary summarize(const Incident& incident) { return tidied(allSectionsOf(incident)); }
+Summary summarize(const Incident& incident) { return finishedSummary(allSectionsOf(incident), incident); }
 
 Summary summarize(const LoadedIncident& loaded) {
     constexpr std::size_t kMostWarnings = 5;
@@ -72,7 +90,7 @@ Summary summarize(const LoadedIncident& loaded) {
                                                       int(loaded.warnings.size() - kMostWarnings)),
                           {}});
     }
-    return tidied(std::move(summary));
+    return finishedSummary(std::move(summary), loaded.incident);
 }
 
 QString problemText(const ReadProblem& problem) {

@@ -24,9 +24,10 @@ struct SummarySection {
 
 struct Summary {
     QString title;
-    std::vector<SummarySection> sections;  ///< the likely cause first
+    std::vector<SummarySection> sections;  ///< the warning, if there is one, and then the likely cause
+    bool hasWarning = false;               ///< much of the input was not understood
 
-    [[nodiscard]] const SummarySection& causes() const { return sections.at(0); }
+    [[nodiscard]] const SummarySection& causes() const { return sections.at(hasWarning ? 1 : 0); }
 };
 
 /// Its length is bounded: of a long history, it tells the worst parts and counts the rest.
