@@ -72,3 +72,10 @@ ZAB_PHRASE(
     QT_TRANSLATE_NOOP(
         "Engine",
         "this shell command works only in the console; in a file, write 'start S1', 'crash S1' or 'expect leader S1'"))
+ZAB_PHRASE(portIsShared, 3,
+           QT_TRANSLATE_NOOP("Engine", "%1 already uses port %2 on %3: servers on the same host need different ports"))
+ZAB_PHRASE(
+    fileIsYaml, 0,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "this looks like YAML for Compose or Kubernetes, but ZabLab needs a zoo.cfg: copy the settings into one, each on its own line, such as server.1=zk1:2888:3888"))

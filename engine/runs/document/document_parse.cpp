@@ -7,6 +7,7 @@
 #include "engine/runs/document/torn_line.h"
 #include "engine/script/language/line_reader.h"
 #include "engine/script/language/words.h"
+#include "engine/script/language/zoo_cfg.h"
 
 #include <algorithm>
 #include <utility>
@@ -282,8 +283,13 @@ std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const 
     std::string held;
     const std::string_view text = script::asUtf8(bytes, held);
     const std::int64_t version = versionAtTop(text);
-    if (version >= script::kFirstDocumentVersion && version <= script::kDocumentVersion)
-        return DocumentReader(file).read(text);
+    if (version >= script::kFirstDocumentVersion && version <= script::kDocumentVersion) {
+        auto document = DocumentReader(file).read(text);
+        // A Compose file begins with a version too.
+        if (std::holds_alternative<ScriptError>(document) && script::isYaml(text, file))
+            return ScriptError{file, 0, 0, say::fileIsYaml};
+        return document;
+    }
     auto parsed = parseScript(bytes, file, {}, readFile);
     const bool isSavedRun = version > 0 && version <= script::kRunVersion;
     const std::string_view torn =

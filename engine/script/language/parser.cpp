@@ -237,10 +237,12 @@ std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std:
         Script first = parseBranch(branches.front(), lines.isWholeZooCfg(), names, file, usual);
         for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], false, names, file, usual));
         for (const ParseFailure& f : lines.warnings()) first.warnings.push_back({file, f.line, f.column, f.message});
+        if (lines.isWholeZooCfg() && script::isYaml(whole, file)) first.warnings.push_back({file, 0, 0, say::fileIsYaml});
         gatherWarnings(first);
         first.portableText = lines.portableText(first);
         return first;
     } catch (const ParseFailure& f) {
+        if (script::isYaml(whole, file)) return ScriptError{file, 0, 0, say::fileIsYaml};
         if (isForShell(whole, f.line)) return ScriptError{file, f.line, 1, say::shellLineInFile};
         // A zoo.cfg may be in any encoding that keeps ASCII.
         return (script::isWholeZooCfg(whole, file) ? std::nullopt : encodingProblem(whole, file)).value_or(ScriptError{file, f.line, f.column, f.message});

@@ -36,6 +36,16 @@ std::vector<Token> setupTokens(const ZooSetting& setting, std::string value, int
             {Token::Kind::End, {}, column}};
 }
 
+/// What ZooKeeper does with a value that it does not read as it was meant.
+Phrase problemOfValue(const ZooLine& line) {
+    const ZooSetting& setting = *line.setting;
+    const Phrase value = nameOf({Token::Kind::Word, std::string(javaTrimmed(line.value))});
+    if (setting.type == ZooSetting::Type::Text) return say::settingKeepsText(line.name());
+    if (setting.isLoose()) return say::settingFallsBack(value, setting.key, setting.fallback());
+    if (line.hasComment()) return say::zooKeeperWouldRefuse(say::commentIsInValue);
+    return say::zooKeeperWouldRefuse(say::valueIsInvalid(value, setting.key));
+}
+
 bool givesClientPort(const ZooLine* line) {
     if (!line->is("server.*")) return line->is("clientPort") || line->is("secureClientPort");
     const std::string value = line->bareValue();
@@ -103,7 +113,7 @@ bool ZooCfg::apply(const ZooLine& line) {
 
     const std::optional<std::string> plain = setting->plainValue(javaTrimmed(line.value));
     if (!plain && (line.hasEquals || m_isOfMachine) && setting->use != Use::LabOnly && !setting->isList())
-        warnOfValue(line);
+        warn(line, line.valueColumn, problemOfValue(line));
     if (setting->isSetupLine()) {
         applySetting(line);
     } else if (setting->use == Use::Serve || setting->use == Use::NotSimulated) {
@@ -124,17 +134,6 @@ bool ZooCfg::apply(const ZooLine& line) {
     return true;
 }
 
-void ZooCfg::warnOfValue(const ZooLine& line) {
-    const ZooSetting& setting = *line.setting;
-    const Phrase value = nameOf({Token::Kind::Word, std::string(javaTrimmed(line.value))});
-    Phrase what;
-    if (setting.type == ZooSetting::Type::Text) what = say::settingKeepsText(line.name());
-    else if (setting.isLoose()) what = say::settingFallsBack(value, setting.key, setting.fallback());
-    else if (line.value.find('#') != std::string::npos) what = say::zooKeeperWouldRefuse(say::commentIsInValue);
-    else what = say::zooKeeperWouldRefuse(say::valueIsInvalid(value, setting.key));
-    warn(line, line.valueColumn, std::move(what));
-}
-
 void ZooCfg::applySetting(const ZooLine& line) {
     const ZooSetting& setting = *line.setting;
     std::optional<std::string> value = setting.plainValue(javaTrimmed(line.value));
@@ -152,6 +151,7 @@ void ZooCfg::applySetting(const ZooLine& line) {
         applyAsSetupLine(value ? setupTokens(setting, *value, line.valueColumn) : takeLine(source), m_script.scenario,
                          m_setup);
     } catch (const ParseFailure& f) {
+        if (!value && m_isWhole) throw line.remark(line.valueColumn, problemOfValue(line));
         if (!value || !setting.isLoose() || !m_isOfMachine) throw line.remark(f.column, f.message);
         warn(line, f.column, say::valueNotSimulated(f.message));
     }

@@ -20,6 +20,8 @@ struct ZooLine : JavaProperty {
     Phrase name() const;
     /// The value that was meant: without a comment after it, and with ASCII for full-width symbols.
     std::string bareValue() const;
+    /// Whether the value has what its author meant as a comment: text after '#' or "//", or in brackets.
+    bool hasComment() const;
     /// An error or a warning at this line.
     ParseFailure remark(int column, Phrase what) const;
 };
@@ -27,6 +29,8 @@ struct ZooLine : JavaProperty {
 /// A whole zoo.cfg has no line of the .lab language, and is not named *.lab. It means exactly what it means to
 /// ZooKeeper, whereas lines in a .lab file may also be spelled as that language allows.
 bool isWholeZooCfg(std::string_view text, std::string_view file);
+/// Whether the file describes containers, as those of Compose, Kubernetes and Helm do.
+bool isYaml(std::string_view text, std::string_view file);
 std::vector<ZooLine> readWholeZooCfg(std::string_view text);
 /// A quick look at the first token of a line of a .lab file: false if takePastedLine() would leave the line.
 bool mayBePasted(const Token& first);
@@ -51,7 +55,6 @@ public:
 private:
     const ZooLine* find(std::string_view row) const;
     void warn(const ZooLine& line, int column, Phrase what);
-    void warnOfValue(const ZooLine& line);
     void applySetting(const ZooLine& line);
     void applyServerLines(bool afterServersLine);
     MemberConfig* memberWithId(std::int64_t id);

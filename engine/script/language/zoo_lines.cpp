@@ -93,6 +93,12 @@ std::string ZooLine::bareValue() const {
     return std::string(javaTrimmed(bare));
 }
 
+bool ZooLine::hasComment() const {
+    const std::string bare = bareValue();
+    const auto isInBare = [&bare](const char* sign) { return bare.find(sign) != std::string::npos; };
+    return value.find('#') != std::string::npos || isInBare("(") || isInBare(" //");
+}
+
 ParseFailure ZooLine::remark(int column, Phrase what) const {
     if (dynamicLine > 0) return {1, say::inDynamicFile(dynamicLine, std::move(what)), line};
     return {column, std::move(what), line};
@@ -118,6 +124,15 @@ bool isWholeZooCfg(std::string_view text, std::string_view file) {
         isForServer = isForServer || name.ends_with(".cfg") || std::ranges::count(kOfServer, setting->key) > 0;
     }
     return isForServer;
+}
+
+bool isYaml(std::string_view text, std::string_view file) {
+    const std::string name = lowered(file);
+    if (name.ends_with(".lab")) return false;
+    const auto hasLine = [text](const std::string& start) {
+        return text.starts_with(start) || text.find('\n' + start) != std::string_view::npos;
+    };
+    return name.ends_with(".yml") || name.ends_with(".yaml") || hasLine("services:") || hasLine("apiVersion:");
 }
 
 std::vector<ZooLine> readWholeZooCfg(std::string_view text) {

@@ -55,6 +55,23 @@ bool hasOnePortTwice(std::string_view value) {
            });
 }
 
+using PortOwners = std::map<std::pair<std::string, std::int64_t>, const ZooLine*>;
+
+/// Enters the quorum and election ports of a valid server line. Returns a warning if another server has one of them.
+Phrase claimPorts(const ZooLine& line, std::string_view value, PortOwners& owners) {
+    Phrase conflict;
+    for (const std::string_view address : javaSplit('|', javaSplit(';', value).front())) {
+        const std::vector<std::string_view> parts = partsOfAddress(address);
+        const std::string host = sameWord(parts[0], "localhost") ? "127.0.0.1" : lowered(parts[0]);
+        for (const std::string_view port : {parts[1], parts[2]}) {
+            const ZooLine* owner = owners.try_emplace({host, javaLong(port).value_or(0)}, &line).first->second;
+            if (owner != &line && conflict.empty())
+                conflict = say::portIsShared(owner->name(), port, nameOf({Token::Kind::Word, std::string(parts[0])}));
+        }
+    }
+    return conflict;
+}
+
 [[noreturn]] void failExpectedIn(const ZooLine& line, int column, const Phrase& what, std::string_view found) {
     throw line.remark(column, say::expectedFound(what, nameOf({Token::Kind::Word, std::string(found)})));
 }
@@ -84,7 +101,7 @@ std::string ZooCfg::memberValue(const ZooLine& line) {
     std::string value = line.bareValue();
     std::erase(value, ' ');
     Phrase why = say::valueIsInvalid(nameOf({Token::Kind::Word, line.value}), line.name());
-    if (line.value.find('#') != std::string::npos) why = say::commentIsInValue;
+    if (line.hasComment()) why = say::commentIsInValue;
     else if (javaTrimmed(line.value) == value) why = say::spaceIsInValue;
     const bool isOnlyHost = line.is("server.*") && namesObserver(line.value).has_value();
     if (!isOnlyHost) warn(line, line.valueColumn, say::zooKeeperWouldRefuse(std::move(why)));
@@ -93,6 +110,7 @@ std::string ZooCfg::memberValue(const ZooLine& line) {
 
 void ZooCfg::applyServerLines(bool afterServersLine) {
     std::map<std::int64_t, bool> observes;
+    PortOwners owners;
     for (const ZooLine* line : m_lines) {
         if (!line->is("server.*")) continue;
         const std::int64_t id = numberInKey(*line, say::aServerId);
@@ -103,6 +121,8 @@ void ZooCfg::applyServerLines(bool afterServersLine) {
         if (!observer) throw line->remark(line->valueColumn, say::badServerLine);
         if (javaSplit('|', javaSplit(';', value).front()).size() > 1)
             warn(*line, line->valueColumn, say::needsMultiAddress);
+        if (Phrase conflict = claimPorts(*line, value, owners); !conflict.empty())
+            warn(*line, line->valueColumn, std::move(conflict));
         observes[id] = *observer;
         if (std::ssize(observes) > kMaxServers) throw line->remark(line->keyColumn, say::tooManyServers(kMaxServers));
     }

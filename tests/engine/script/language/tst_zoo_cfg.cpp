@@ -184,6 +184,45 @@ private slots:
         if (!line.contains("group")) QCOMPARE(cfgMeaning(text), "servers S0 S7 S1001");
     }
 
+    void yamlIsNamedAsSuch() {
+        const std::string compose =
+            "services:\n  a:\n    environment:\n      ZOO_SERVERS: server.1=a:1:2;3 server.2=b:1:2;3\n";
+        const std::string map = "---\napiVersion: v1\ndata:\n  zoo.cfg: |\n    dataDir=/d\n";
+        for (const std::string& text :
+             {compose, "version: \"3\"\n" + compose, "version: '3.1'\n" + compose, "version: 3\n" + compose, map})
+            for (const char* file : {"stack.YML", "-"}) {
+                const auto parsed = parseDocument(text, file);
+                const auto* error = std::get_if<ScriptError>(&parsed);
+                QVERIFY2(error && QString::fromStdString(error->text()).contains("needs a zoo.cfg"), text.c_str());
+            }
+        QVERIFY(cfgWarnings("zookeeper:\n  clientPort: 2181\n", "values.yaml").contains("needs a zoo.cfg"));
+        QVERIFY(!cfgMeaning(compose, "a.lab").contains("YAML"));
+    }
+
+    void serversOnOneHostNeedDifferentPorts() {
+        const std::string first = std::string(kCfgHead) + "server.1=127.0.0.1:2888:3888;2181\nserver.2=";
+        for (const char* second : {"127.0.0.1:2888:3888", "LocalHost:2889:2888"}) {
+            const QString told = cfgWarnings(first + second);
+            QVERIFY2(told.startsWith("zoo.cfg:6:") && told.contains("'server.1' already uses port 2888") &&
+                         !told.contains('\n'),
+                     qPrintable(told));
+        }
+        for (const char* second : {"127.0.0.1:2889:3889", "127.0.0.2:2888:3888"})
+            QCOMPARE(cfgWarnings(first + second), "");
+    }
+
+    void aNoteAfterAValueIsPartOfIt() {
+        for (const char* line :
+             {"tickTime=2000 (two seconds)", "initLimit=10 // ticks", "syncLimit=5\uff08ticks\uff09"}) {
+            const QString told = cfgMeaning(std::string(kCfgHead) + line);
+            QVERIFY2(told.contains("would reject this file: a comment after a value"), qPrintable(told));
+        }
+        QVERIFY(cfgMeaning("tickTime=2000 or so").endsWith("'2000 or so' is not a valid value for tickTime"));
+        // ZooKeeper reads this key as a system property, and so it starts all the same.
+        const QString loose = cfgWarnings(std::string(kCfgHead) + "snapCount=5 (few)");
+        QVERIFY2(loose.contains("uses snapCount=100000") && !loose.contains("reject"), qPrintable(loose));
+    }
+
     void linesInALabFileKeepTheirFreedom() {
         const auto meaning = [](const std::string& text) { return cfgMeaning(text + "\nstart all", "a.lab"); };
         QCOMPARE(meaning("servers 3\nTICKTIME = 1s # short\njute.maxbuffer=4096"),
