@@ -138,8 +138,15 @@ void StagePainter::paintAsVectors(QPainter& painter, const Shape& shape) {
     if (shape.kind == ShapeKind::Icon) return zab::paintIcon(painter, shape.text, shape.rect, shape.color);
     if (shape.kind != ShapeKind::Label) return paint(painter, shape);
     painter.setPen(shape.color);
-    painter.setFont(fontOf(shape));
-    painter.drawText(baselineOf(shape).p1(), shape.text);
+    // Shaping swaps the signs of "1:80" and "0x1" for glyphs that cannot be copied from a PDF. It also kerns, so
+    // without it the letters must move closer to keep within the measured width.
+    const QLineF baseline = baselineOf(shape);
+    QFont font = fontOf(shape);
+    font.setStyleStrategy(QFont::PreferNoShaping);
+    const double excess = QFontMetricsF(font, painter.device()).horizontalAdvance(shape.text) - baseline.dx();
+    if (excess > 0) font.setLetterSpacing(QFont::AbsoluteSpacing, -excess / static_cast<double>(shape.text.size()));
+    painter.setFont(font);
+    painter.drawText(baseline.p1(), shape.text);
 }
 
 bool StagePainter::copies(const Shape& shape) {

@@ -74,6 +74,7 @@ QByteArray pagedPdf(const FillDocument& fill, const QString& title) {
     document.documentLayout()->setPaintDevice(&pdf);
     QFont base = fontWith(Typeface::Sans);
     base.setPointSize(8);  // Qt sizes h1 and h2 as 2 and 1.5 times this, whatever the style sheet says
+    base.setStyleStrategy(QFont::PreferNoShaping);  // Shaped signs cannot be copied from a PDF.
     document.setDefaultFont(base);
     document.setDocumentMargin(0);
     const qreal scale = fitToPages(document, fill, page.size());

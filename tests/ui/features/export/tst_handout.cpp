@@ -178,6 +178,21 @@ private slots:
         QVERIFY2(restart > 0 && restart < text.indexOf("Experiment 2: S5 crashed"), qPrintable(text));
     }
 
+    void textCopiedFromAPdfKeepsItsSigns() {
+        if (QStandardPaths::findExecutable("pdftotext").isEmpty()) QSKIP("the package poppler-utils is not installed");
+        const QByteArray words = "10.0.0.1:8080, S1-S3 (A) -> 0x100000002";
+        const QString file = fileWith(m_folder, "title \"" + words + "\"\nservers 3\nstart all\nrun 1s\n");
+        const QString pdf = m_folder.filePath("signs.pdf"), text = m_folder.filePath("signs.txt");
+        for (const QStringList& call : {QStringList{"export", file, "--handout", pdf},
+
+                                        QStringList{"worksheet", file, "--out", pdf}}) {
+            QCOMPARE(callZab(call).code, 0);
+            QCOMPARE(QProcess::execute("pdftotext", {pdf, text}), 0);
+            // A worksheet repeats its title in the footer, which is drawn in another way.
+            QVERIFY2(contentOf(text).simplified().left(100).contains(words), contentOf(text).constData());
+        }
+    }
+
     void aCatchUpHasAPictureButNoNumber() {
         for (const std::string next : {"crash S5", "C1 create /a"}) {
             const std::string script =
