@@ -5,6 +5,7 @@ import pathlib
 import re
 import subprocess
 import sys
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
 from serving import ROOT, ZAB, Case, Serving, connected, main  # noqa: E402
@@ -26,6 +27,20 @@ class Files(Case):
         done = subprocess.run([ZAB, *map(str, words)], input=typed, capture_output=True, encoding="utf-8", timeout=300)
         self.assertEqual(done.returncode, code, done.stdout[-2000:] + done.stderr[-2000:])
         return done
+
+
+class Paper(Files):
+    def test_every_printed_page_has_the_size_of_the_region(self):
+        lesson, pdf, page = self.file(LEADER), self.folder() / "a.pdf", self.folder() / "a.html"
+        for overall, paper, language, name in (("", "zh_CN.UTF-8", "en_US.UTF-8", "A4"), ("", "", "es_CL.UTF-8", "Letter"),
+                                               ("", "en_US.UTF-8", "de_DE.UTF-8", "Letter"), ("C.UTF-8", "en_US", "en_US", "A4")):
+            with self.subTest(language), mock.patch.dict(os.environ, LC_ALL=overall, LC_PAPER=paper, LANG=language):
+                for command, option in ("export", "--handout"), ("worksheet", "--out"):
+                    self.zab(command, lesson, option, pdf)
+                    widths = set(re.findall(rb"MediaBox \[0 0 (\d+)", pdf.read_bytes()))
+                    self.assertEqual(widths, {b"595" if name == "A4" else b"612"}, command)
+                self.zab("worksheet", lesson, "--out", page)
+                self.assertIn(f"size: {name};", page.read_text("utf-8"))
 
 
 class StandardInput(Files):

@@ -13,6 +13,14 @@ namespace {
 
 constexpr int kPixelsPerInch = 96;
 
+/// Returns a code such as "US". The variables come first, because Qt's system locale ignores LC_PAPER.
+QString paperRegion() {
+    for (const char* variable : {"LC_ALL", "LC_PAPER", "LANG"})
+        if (const QString locale = qEnvironmentVariable(variable); !locale.isEmpty())
+            return locale.section(u'_', 1).left(2);
+    return QLocale::territoryToCode(QLocale::system().territory());
+}
+
 }  // namespace
 
 void Picture::add(const Picture& part, QPointF at) {
@@ -46,8 +54,9 @@ QByteArray pdfOf(const Picture& picture) {
 }
 
 QPageSize::PageSizeId usualPaper() {
-    const QLocale::Territory region = QLocale::system().territory();
-    const bool usesLetter = region == QLocale::UnitedStates || region == QLocale::Canada || region == QLocale::Mexico;
+    // The list of regions is that of Unicode's CLDR.
+    const bool usesLetter =
+        QStringLiteral("BZ CA CL CO CR GT MX NI PA PH PR SV US VE").split(u' ').contains(paperRegion());
     return usesLetter ? QPageSize::Letter : QPageSize::A4;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/files/paged_pdf.h"
 
+#include "ui/drawing/paint/picture.h"
 #include "ui/drawing/theme/fonts.h"
 #include "ui/drawing/theme/markdown_style.h"
 #include "ui/drawing/theme/theme.h"
@@ -63,8 +64,10 @@ QByteArray pagedPdf(const FillDocument& fill, const QString& title) {
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     QPdfWriter pdf(&bytes);
-    pdf.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Portrait, QMarginsF(18, 15, 18, 10),
-                                  QPageLayout::Millimeter));
+    const QPageSize paper(usualPaper());
+    // Letter is shorter than A4, and the corrections must still fit on one page.
+    const qreal topMm = paper.id() == QPageSize::Letter ? 10 : 15;
+    pdf.setPageLayout(QPageLayout(paper, QPageLayout::Portrait, QMarginsF(18, topMm, 18, 10), QPageLayout::Millimeter));
     pdf.setResolution(kDotsPerInch);
     pdf.setTitle(title);
     pdf.setCreator(QStringLiteral("ZabLab"));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rich text as a PDF of A4 pages, with the title and the page number at the foot of each. It needs a QGuiApplication.
+// Rich text as a PDF on the region's paper, with the title and the page number at the foot of each page.
+// It needs a QGuiApplication.
 #pragma once
 
 #include <QString>

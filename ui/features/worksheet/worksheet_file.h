@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A worksheet as a file: HTML, or a PDF of A4 pages with selectable text.
+// A worksheet as a file: HTML, or a PDF with selectable text.
 #pragma once
 
 #include "ui/features/worksheet/worksheet_html.h"

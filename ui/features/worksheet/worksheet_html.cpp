@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/worksheet/worksheet_html.h"
 
+#include "ui/drawing/paint/picture.h"
 #include "ui/drawing/theme/fonts.h"
 #include "ui/features/worksheet/worksheet_words.h"
 #include "ui/words/text/engine_text.h"
@@ -36,7 +37,7 @@ td, th { padding: 2px 5px; text-align: left; vertical-align: middle; }
 )";
 /// QTextDocument has no use for these.
 constexpr const char* kBrowserStyle = R"(
-@page { size: A4; margin: 18mm; }
+@page { size: %1; margin: 18mm; }
 @media all { body { max-width: 174mm; margin: 0 auto; overflow-wrap: anywhere; } table { break-inside: avoid; } }
 @media screen { body { padding: 10mm; } .turn { margin-bottom: 90vh; } }
 )";
@@ -58,7 +59,8 @@ public:
             QStringLiteral(
                 "<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title><style>%3</style><style media=\"all\">%4</style></head><body>\n"),
             {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"),
-             asXmlText(title()), QString(kSheetStyle).arg(cssFamilies(Typeface::Sans)), kBrowserStyle});
+             asXmlText(title()), QString(kSheetStyle).arg(cssFamilies(Typeface::Sans)),
+             QString(kBrowserStyle).arg(QPageSize::key(usualPaper()))});
         head();
         setup();
         steps();

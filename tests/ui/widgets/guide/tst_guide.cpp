@@ -277,14 +277,19 @@ private slots:
         if (QStandardPaths::findExecutable("pdftotext").isEmpty()) QSKIP("the package poppler-utils is not installed");
         begin();
         const QTemporaryDir folder;
-        for (const char* language : {"zh_CN", "en"}) {
+        const auto restore = qScopeGuard([before = qgetenv("LC_ALL")] { qputenv("LC_ALL", before); });
+        for (const auto& [language, region, width] :
+             {std::tuple("zh_CN", "zh_CN.UTF-8", "595"), std::tuple("en", "en_GB.UTF-8", "595"),
+              std::tuple("en", "en_US.UTF-8", "612")}) {
             m_look.setLanguage(language);
+            qputenv("LC_ALL", region);
             trigger("guide.corrections");
             auto* dialog = m_window->findChildren<CorrectionsDialog*>().back();
             dialog->savePdf(folder.filePath("note.pdf"));
             dialog->reject();
             QFile pdf(folder.filePath("note.pdf"));
             QVERIFY(pdf.open(QIODevice::ReadOnly) && !pdf.readAll().contains("/URI"));
+            QVERIFY(pdf.seek(0) && pdf.readAll().contains(QByteArray("/MediaBox [0 0 ") + width));
             QProcess reader;
             reader.start("pdftotext", {"-layout", folder.filePath("note.pdf"), "-"});
             QVERIFY(reader.waitForFinished());
