@@ -2,10 +2,15 @@
 #include "ui/features/export/handout_pages.h"
 
 #include "engine/simulator/verdicts/clauses.h"
-#include "ui/features/export/word_band.h"
+#include "ui/drawing/scene/shape_builder.h"
+#include "ui/drawing/scene/text_fit.h"
+#include "ui/features/export/still_pictures.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/experiment_words.h"
+
+#include <climits>
+#include <cmath>
 
 namespace zab {
 
@@ -18,7 +23,7 @@ public:
           m_page(paper.size(QPageSize::Point).scaled(kWidth + 2 * kMargin, 0, Qt::KeepAspectRatioByExpanding)) {}
 
     std::vector<Picture> write(const Lecture& lecture, const Pulse& pulse) {
-        m_block = text(lecture.title(), FontRole::Strong, Ink::Text, kTitlePixels);
+        addText(lecture.title(), FontRole::Strong, Ink::Text, kTitlePixels);
         for (const Chapter& chapter : lecture.chapters) {
             if (!pulse(static_cast<double>(&chapter - lecture.chapters.data()) /
                        static_cast<double>(lecture.chapters.size())))
@@ -29,7 +34,7 @@ public:
         endBlock();
         for (std::size_t i = 0; i < m_pages.size(); ++i) {
             const QString place = QStringLiteral("%1 / %2").arg(i + 1).arg(m_pages.size());
-            m_pages[i].add(text(place, FontRole::Body, Ink::TextSoft, kSmallPixels),
+            m_pages[i].add(lineOf(place, FontRole::Body, Ink::TextSoft, kSmallPixels),
                            {kMargin, m_page.height() - kMargin});
         }
         m_pages.front().title = lecture.title();
@@ -42,14 +47,24 @@ private:
     static constexpr int kTitlePixels = 32, kHeadingPixels = 24, kBodyPixels = 21, kSmallPixels = 17;
 
     /// Texts of all sizes begin at the left edge of the pictures.
-    Picture text(const QString& words, FontRole role, Ink ink, int pixels) const {
-        constexpr int kMostLines = 12;
-        Picture aligned{{0, 0}, m_look.theme.color(Ink::Surface)};
-        if (words.isEmpty()) return aligned;
-        WordBand band(m_look, kWidth + 2 * pixels, pixels);
-        band.write(words, role, ink, kMostLines);
-        aligned.add(band.take(1), QPointF(-pixels, -pixels / 2.0));
-        return aligned;
+    Picture lineOf(const QString& words, FontRole role, Ink ink, int pixels) const {
+        Picture line{{kWidth + 1, std::round(pixels * 1.35)}, m_look.theme.color(Ink::Surface)};
+        ShapeBuilder(m_look.theme, 1)
+            .labelAt(line.groups.emplace_back(), QRectF(QPointF(), line.size), words,
+                     {role, m_look.theme.color(ink), line.ground}, pixels);
+        return line;
+    }
+
+    /// A long text may continue on the next page.
+    void addText(const QString& words, FontRole role, Ink ink, int pixels) {
+        constexpr int kLinesKeptTogether = 12;
+        if (words.isEmpty()) return;
+        const QStringList lines = wrapText(role, pixels, words.simplified(), kWidth, INT_MAX).lines;
+        for (qsizetype i = 0; i < lines.size(); ++i) {
+            if (i >= kLinesKeptTogether) endBlock();
+            m_block.addBelow(lineOf(lines[i], role, ink, pixels));
+        }
+        m_block.size.rheight() += pixels / 2.0;
     }
 
     /// What has been collected stays together on one page.
@@ -65,7 +80,7 @@ private:
 
     void addLines(const QStringList& lines, int pixels = kSmallPixels) {
         for (const QString& line : lines) {
-            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, pixels));
+            addText(line, FontRole::Body, Ink::TextSoft, pixels);
             endBlock();
         }
     }
@@ -78,9 +93,8 @@ private:
                 !hasResults && !chapter.branch().tells && &stop == &chapter.stops.back() && m_pages.empty();
             if (stop.number == 0 && !isAtText(stop.still) && !hasBookmark(stop.still) && !isOnlyEnd) continue;
             if (std::exchange(isFirst, false)) {
-                m_block.addBelow(text(heading, FontRole::Strong, Ink::Text, kHeadingPixels));
-                m_block.addBelow(
-                    text(QString::fromStdString(chapter.branch().note), FontRole::Body, Ink::TextSoft, kSmallPixels));
+                addText(heading, FontRole::Strong, Ink::Text, kHeadingPixels);
+                addText(QString::fromStdString(chapter.branch().note), FontRole::Body, Ink::TextSoft, kSmallPixels);
             }
             addStop(stop);
         }
@@ -97,7 +111,7 @@ private:
             .rect(view.groups.emplace_back(), QRectF(QPointF(), view.size), 8, {}, m_look.theme.color(Ink::Line));
         m_block.addBelow(view);
         m_block.size.rheight() += kGap / 2.0;
-        m_block.addBelow(text(sentenceOf(still), FontRole::Strong, Ink::Text, kBodyPixels));
+        addText(sentenceOf(still), FontRole::Strong, Ink::Text, kBodyPixels);
     }
 
     static bool isCatchUp(const Panel& routine) {
@@ -114,8 +128,7 @@ private:
                 continue;
             }
             m_top += kGap / 2.0;
-            m_block.addBelow(
-                text(resultLabel(one.result, one.still.trace), FontRole::Strong, Ink::Accent, kBodyPixels));
+            addText(resultLabel(one.result, one.still.trace), FontRole::Strong, Ink::Accent, kBodyPixels);
             addPictureAndAnswer(one.still);
             endBlock();
         }
@@ -125,15 +138,15 @@ private:
         // No other picture may come between a heading and its own.
         const auto setUp = std::find_if(stop.before.rbegin(), stop.before.rend(), isCatchUp).base();
         addRoutine({stop.before.begin(), setUp});
-        m_block.addBelow(text(stop.heading(), FontRole::Strong, Ink::Accent, kHeadingPixels));
+        addText(stop.heading(), FontRole::Strong, Ink::Accent, kHeadingPixels);
         for (const QString& line : linesOf(std::vector(setUp, stop.before.end()))) {
-            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, kSmallPixels));
+            addText(line, FontRole::Body, Ink::TextSoft, kSmallPixels);
             if (m_block.size.height() > kPictureHeight) endBlock();
         }
         addPictureAndAnswer(stop.still);
         for (const QString& answer : stop.otherTopics()) {
             if (m_block.size.height() > m_page.height() / 2) endBlock();
-            m_block.addBelow(text(answer, FontRole::Body, Ink::Text, kSmallPixels));
+            addText(answer, FontRole::Body, Ink::Text, kSmallPixels);
         }
         endBlock();
         if (const auto& asking = stop.still.progress.asking; asking && asking->stage == Asking::Stage::Open)
@@ -146,7 +159,7 @@ private:
 
     Look m_look;
     QSizeF m_page;
-    Picture m_block;
+    Picture m_block{{0, 0}, {}};
     double m_top = 0;
     std::vector<Picture> m_pages;
 };

@@ -207,6 +207,18 @@ private slots:
         }
     }
 
+    void aLongNoteContinuesOnTheNextPages() {
+        QString note;
+        for (int i = 0; i < 1500; ++i) note += QStringLiteral("word%1 ").arg(i);
+        const std::string text =
+            "version 3\nfuture 1\n bookmark 0s after 0 \"" + note.toStdString() + "\"\nservers 3\nend\n";
+        ExportedRun run(OpenDocument{1, std::get<Document>(parseDocument(text, "a.lab"))});
+        const std::vector<Picture> pages = handoutPages(lectureOf(run, {}, Prelude::InWords), {},
+                                                        QPageSize(QPageSize::Letter), [](double) { return true; });
+        for (const Picture& page : pages) QCOMPARE(qRound(100 * page.size.height() / page.size.width()), 129);
+        QCOMPARE(textOn(pages).count("word"), 1500);
+    }
+
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
