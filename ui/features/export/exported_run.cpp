@@ -303,13 +303,19 @@ Panel ExportedRun::panelOf(const ResultSpan& span, RunPlace limit, bool& isAll) 
 
 QStringList ExportedRun::omit(QStringList names) {
     if (names.isEmpty()) return {};
+    const QStringList wanted = names;
     const Progress shown = now().progress;
     const RunPlace here = m_here;
     for (const BranchInfo* run : runsOfSandbox(shown.branches, shown.branch)) {
         if (run != &shown.branch && shown.start == RunPlace()) continue;
         if (run->id != now().progress.branch.id) show(run->id);
         for (const ResultSpan& span : resultsIn(whole())) {
-            if (names.removeAll(resultNumber(span, now().progress)) == 0) continue;
+            const QString number = resultNumber(span, now().progress);
+            QString experiment = number;
+            while (experiment.back().isLetter()) experiment.chop(1);
+            if (!wanted.contains(number) && !wanted.contains(experiment)) continue;
+            names.removeAll(number);
+            names.removeAll(experiment);
             const Batch still = stillOfResult(span.main().pictured(), span.events.end, whole().to);
             m_omitted.emplace_back(still.view->step, still.trace.digest());
         }

@@ -228,6 +228,13 @@ private slots:
         QVERIFY(refused.code == 2 && refused.err.contains("no result '7'"));
     }
 
+    void aNumberWithoutALetterLeavesOutTheWholeExperiment() {
+        for (const char* names : {"1", "1,1b"}) {
+            const QString text = exported(lecture(), "markdown", {"--omit", names});
+            QVERIFY2(!text.contains("Experiment 1") && text.contains("Experiment 2"), qPrintable(text));
+        }
+    }
+
     void thePagesAreA4OrLetter() {
         for (const auto& [paper, box] :
              {std::pair("a4", R"(MediaBox \[0 0 595\S* 842)"), std::pair("Letter", R"(MediaBox \[0 0 612\S* 792)")})
