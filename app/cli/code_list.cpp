@@ -22,6 +22,7 @@ bool endsCodeListCell(const QString& text, qsizetype at) {
 
 /// A quote that is not closed at the end of a cell is ordinary text, so that it cannot swallow other students.
 CodeListCell takeCodeListCell(const QString& text, qsizetype& at) {
+    while (at < text.size() && text[at] == u' ') ++at;
     const qsizetype start = at;
     if (at < text.size() && text[at] == u'"') {
         qsizetype close = text.indexOf(u'"', start + 1);
@@ -44,7 +45,12 @@ CodeListRecord takeCodeListRecord(const QString& text, qsizetype& at) {
 
 bool isTimestampCell(const CodeListCell& cell) {
     static const QRegularExpression timestamp(QStringLiteral(R"(\A\d+[-/.]\d+[-/.]\d+[ T]+\d+:\d\d)"));
-    return cell.text.contains(timestamp);
+    // A date in words must fill its cell, because any other word there may be the student's name.
+    static const QRegularExpression inWords(QStringLiteral(
+        R"(\A((Mon|Tue|Wed|Thu|Fri|Sat|Sun|\w{3,6}day),? )?)"
+        R"((\d\d?\.?[- ]\p{L}+\.?[- ]\d+|\p{L}+\.? \d\d?,? \d{4}|\d+年\d+月\d+日))"
+        R"((,| at)? *([上下]午 ?)?\d+(:\d\d)+(\h?[AaPp][Mm])?( (UTC|GMT|[A-Z][SDE]S?T)?[-+\d:]*)? *\z)"));
+    return cell.text.contains(timestamp) || cell.text.contains(inWords);
 }
 
 HandedInCodes codesOfRecord(const CodeListRecord& record) {

@@ -180,6 +180,14 @@ class CodeLists(Files):
                             ("2026002,Ivo,*\n2026001,Ivo,*", 2)):
             self.assertIn(f"Won: {count} of {count}.", self.check(rows).stdout, rows)
 
+    def test_a_time_in_any_usual_form_makes_no_second_student(self):
+        for time in ("2026-12-30 09:0#:01", "30 Dec 2026 09:0#:01", "30-Dec-26 9:0#", '"Dec 30, 2026 at 9:0# AM EST"',
+                     '"Wednesday, 30 December 2026, 9:0# AM"', "2026年12月30日 上午9:0#"):
+            for comma in ",", ", ":
+                rows = [comma.join((name, time.replace("#", str(i)), "*")) for i, name in enumerate(("Al", "May", "Al"))]
+                self.assertIn("Won: 2 of 2.", self.check("\n".join(rows)).stdout, rows)
+        self.assertIn("Ivo", self.check("30 Dec 2026 9:01 Ivo,*").stdout)
+
     def test_a_name_in_gbk_that_is_also_utf8(self):
         self.assertIn("\t郑思\t", self.check("郑思,*".encode("gbk")).stdout)
 
