@@ -288,10 +288,8 @@ constexpr Term kTerms[] = {
 const QRegularExpression& expressionOf(const Term& term) {
     static const std::vector<QRegularExpression> all = [] {
         std::vector<QRegularExpression> expressions;
-        // A part of a path, such as /locks, is the user's text.
         for (const Term& each : kTerms)
-            expressions.emplace_back(QStringLiteral("(?<!/)(?:%1)").arg(QString::fromUtf8(each.pattern)),
-                                     QRegularExpression::CaseInsensitiveOption);
+            expressions.emplace_back(QString::fromUtf8(each.pattern), QRegularExpression::CaseInsensitiveOption);
         return expressions;
     }();
     return all[static_cast<std::size_t>(&term - std::begin(kTerms))];
@@ -313,9 +311,14 @@ const Term* termNamed(std::string_view id) {
 }
 
 std::vector<TermUse> termsIn(const QString& text) {
+    // A name in a path, such as /my-lock, is the user's text. Chinese may follow an ASCII name without a space.
+    static const QRegularExpression nameInPath(QStringLiteral(R"(/([-\w.:@…]+|\p{L}+))"));
+    QString prose = text;
+    for (const QRegularExpressionMatch& name : nameInPath.globalMatch(text))
+        std::fill_n(prose.begin() + name.capturedStart(), name.capturedLength(), u'/');
     std::vector<TermUse> uses;
     for (const Term& term : kTerms)
-        if (const QRegularExpressionMatch match = expressionOf(term).match(text); match.hasMatch())
+        if (const QRegularExpressionMatch match = expressionOf(term).match(prose); match.hasMatch())
             uses.push_back({&term, match.capturedStart(), match.capturedLength()});
     return uses;
 }
