@@ -17,7 +17,7 @@
 namespace zab {
 namespace {
 
-constexpr const char *kRunEnding = ".lab", *kDraftEnding = ".draft";
+constexpr const char *kRunEnding = ".lab", *kDraftEnding = ".draft", *kViewEnding = ".view";
 
 std::shared_ptr<files::FileLock> lockOfJournal(const QString& stem) {
     auto lock = std::make_shared<files::FileLock>();
@@ -31,7 +31,8 @@ QByteArray readJournalFile(const QString& stem, const char* ending) {
 
 // A journal that cannot be removed is offered once more, which loses nothing.
 void removeJournal(const QString& stem) {
-    for (const char* ending : {kRunEnding, kDraftEnding}) std::ignore = files::removeFile(stem.toStdString() + ending);
+    for (const char* ending : {kRunEnding, kDraftEnding, kViewEnding})
+        std::ignore = files::removeFile(stem.toStdString() + ending);
     const QFileInfo place(stem);
     std::ignore = files::removeTemporaryFiles(place.path().toStdString(), place.fileName().toStdString());
 }
@@ -96,6 +97,13 @@ std::function<void(const std::string&)> Journal::writerFor(const QString& path, 
 
 void Journal::setDraft(const std::string& lesson) { m_files->write(kDraftEnding, lesson); }
 
+// A view that cannot be written loses no work, so it does not count for works().
+void Journal::setView(const std::string& view) {
+    if (!m_files->lock || view == m_writtenView) return;
+    const std::error_code error = files::writeFile(m_files->stem.toStdString() + kViewEnding, view, {.syncs = false});
+    if (!error) m_writtenView = view;
+}
+
 QDateTime Journal::Orphan::writtenAt() const { return QFileInfo(stem + QLatin1String(kRunEnding)).lastModified(); }
 
 void Journal::Orphan::discard() const { removeJournal(stem); }
@@ -113,6 +121,7 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) cons
                                     QFileInfo(path).fileName().toStdString());
         auto* document = std::get_if<Document>(&parsed);
         if (!document) continue;  // perhaps a later release can read it
+        document->view = readJournalFile(stem, kViewEnding).toStdString();
         addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
         const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
         if (std::ranges::any_of(document->futures, isWorth))

@@ -47,6 +47,8 @@ public:
     std::function<void(const std::string&)> writerFor(const QString& path, const QDateTime& knownAt);
     /// Empty: there is none.
     void setDraft(const std::string& lesson);
+    /// Stores Document::view in a file of its own, so that a change of view does not rewrite a large document.
+    void setView(const std::string& view);
 
     /// The newest first. Those in which nothing was done or played are taken away.
     std::vector<Orphan> orphans(const std::string& draftName) const;
@@ -55,6 +57,7 @@ private:
     struct Files;
     std::shared_ptr<Files> m_files;
     QString m_folder;
+    std::string m_writtenView;
 };
 
 }  // namespace zab

@@ -6,11 +6,14 @@
 #include "ui/bridge/share_code.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/features/files/whole_file.h"
+#include "ui/models/lens/view_state.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/event_text.h"
 
@@ -147,6 +150,22 @@ void DocumentActions::keepJournal(const QString& folder) {
     offerOrphan();
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
     watchJournal(folder);
+    keepViewInJournal();
+}
+
+// The view can change with every frame, so it is written only a few times a second.
+void DocumentActions::keepViewInJournal() {
+    constexpr int kRestMs = 300;
+    auto* timer = new QTimer(this);
+    timer->setSingleShot(true);
+    timer->callOnTimeout(this, [this] {
+        if (!m_shell.showsReal()) m_journal->setView(formatView(m_shell.viewState()));
+    });
+    const auto writeSoon = [timer] {
+        if (!timer->isActive()) timer->start(kRestMs);
+    };
+    connect(&m_shell, &Shell::refreshed, timer, writeSoon);
+    connect(&m_shell.part<TwinStages>().stage(), &StageView::frameChanged, timer, writeSoon);
 }
 
 // Closing a tab is no crash, so a run in which the user only watched is not worth an offer.

@@ -35,6 +35,7 @@ private:
     void openByDialog();
     void saveThen(bool asksForName, const std::function<void()>& then);
     void askToWriteOver(const std::function<void()>& then);
+    void keepViewInJournal();
     void watchJournal(const QString& folder);
     void offerOrphan();
     void recover();

@@ -208,6 +208,26 @@ private slots:
         }
     }
 
+    void recoveryBringsBackTheView() {
+        const QTemporaryDir folder, left;
+        const QDir journal(folder.path());
+        part<DocumentActions>().keepJournal(folder.path());
+        giveALecture();
+        const auto written = [&] { return tests::contentOf(journal.filePath(journal.entryList({"*.view"}).value(0))); };
+        shell().show("logs");
+        QTRY_VERIFY(written().contains("logs"));
+        stage().set(&StageOptions::cleared, {ServerId{1}});
+        QTRY_VERIFY(written().contains("cleared"));
+        for (const QString& name : journal.entryList({"*.lab", "*.view"}))
+            QVERIFY(QFile::copy(journal.filePath(name), left.filePath(name)));
+        anotherWindow();
+        QCOMPARE(journal.entryList({"*.view"}), QStringList());
+        part<DocumentActions>().keepJournal(left.path());
+        clickText("Recover");
+        QTRY_COMPARE(shell().viewState().view, "logs");
+        QCOMPARE(stage().options().cleared, std::set{ServerId{1}});
+    }
+
     void aRunningProgramsJournalIsOfferedToNobody() {
         const QTemporaryDir folder;
         part<DocumentActions>().keepJournal(folder.path());
