@@ -33,10 +33,12 @@ ExportAction::ExportAction(Shell& shell)
             if (!m_bench.feed.progress().branch.script) return;
             m_bench.client.pause();
             auto* dialog = new ExportDialog(m_bench.feed.progress(), m_bench.feed.trace(), m_window);
+            if (m_unfinished) dialog->setChoice(*m_unfinished);
             connect(dialog, &QDialog::accepted, this, [this, dialog] { askForFile(dialog->choice()); });
             setRoomFont(*dialog, m_bench.appearance.theme(), m_window);
             dialog->open();
         });
+    connect(&m_documents, &Documents::opened, this, [this] { m_unfinished.reset(); });
 }
 
 void ExportAction::askForFile(const ExportDialog::Choice& choice) {
@@ -67,6 +69,7 @@ void ExportAction::start(const ExportDialog::Choice& choice, const QString& path
     m_path = QFileInfo(path).absoluteFilePath();
     m_folder = QFileInfo(m_path).path();
     m_isCancelled = false;
+    m_unfinished = choice;
     m_shell.actions.refresh();
     showProgress(-1);
     // In the size of the view, a title and a key would crowd out lanes.
@@ -79,6 +82,7 @@ void ExportAction::start(const ExportDialog::Choice& choice, const QString& path
 void ExportAction::finish(bool isWritten, QStringList remarks) {
     const QString path = shownPath(std::exchange(m_path, {}));
     m_shell.actions.refresh();
+    if (isWritten) m_unfinished.reset();
     if (m_isCancelled && !isWritten) return m_shell.messages.withdraw("export");
     UserMessage::Until until = UserMessage::Until::NextRun;
     if (isWritten) until = remarks.isEmpty() ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest;

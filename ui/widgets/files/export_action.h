@@ -5,6 +5,8 @@
 #include "ui/widgets/files/export_dialog.h"
 #include "ui/widgets/shell/workbench.h"
 
+#include <optional>
+
 namespace zab {
 
 class Documents;
@@ -36,7 +38,8 @@ private:
     Workbench m_bench;
     Documents& m_documents;
     QWidget& m_window;
-    QString m_path, m_folder;  ///< what is being written; where the last export went
+    QString m_path, m_folder;                          ///< what is being written; where the last export went
+    std::optional<ExportDialog::Choice> m_unfinished;  ///< The dialog offers this choice again after a failure.
     bool m_isCancelled = false;
 };
 

@@ -205,6 +205,20 @@ void ExportDialog::showKind() {
     offer(m_results, kind.hasResults && m_results->count() > 1);
 }
 
+void ExportDialog::setChoice(const Choice& choice) {
+    const auto select = [](QComboBox* box, const QString& value, Qt::ItemDataRole role) {
+        if (const int index = box->findData(value, role, Qt::MatchFixedString); index >= 0) box->setCurrentIndex(index);
+    };
+    m_kinds->setCurrentRow(static_cast<int>(choice.kind));
+    select(m_formats, choice.format, Qt::DisplayRole);
+    select(m_paper, choice.paper, Qt::DisplayRole);
+    select(m_from, choice.range.section(QLatin1String(".."), 0, 0), Qt::UserRole);
+    select(m_to, choice.range.section(QLatin1String(".."), 1), Qt::UserRole);
+    for (int row = 0; row < m_results->count(); ++row)
+        if (choice.omitted.contains(m_results->item(row)->data(Qt::UserRole).toString()))
+            m_results->item(row)->setCheckState(Qt::Unchecked);
+}
+
 ExportDialog::Choice ExportDialog::choice() const {
     const ExportFormat& format = kExportFormats[m_formats->currentData().toInt()];
     const QString range = m_from->isEnabled()

@@ -41,6 +41,8 @@ public:
     ExportDialog(const Progress& progress, const Trace& trace, QWidget& window);
 
     Choice choice() const;
+    /// Selects those parts of an earlier choice that the dialog still offers.
+    void setChoice(const Choice& choice);
 
 private:
     void fillMoments(const Progress& progress);

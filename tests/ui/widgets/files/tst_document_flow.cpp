@@ -334,6 +334,30 @@ private slots:
         QVERIFY(view().step > 0 && progress().branch.bookmarks.front().at.step == view().step);
     }
 
+    void afterAFailedExportTheDialogHasTheSameChoice() {
+        using Choice = ExportDialog::Choice;
+        const QTemporaryDir folder;
+        const auto offered = [this] {
+            trigger("file.export");
+            const std::unique_ptr<ExportDialog> dialog(m_window->findChild<ExportDialog*>());
+            return dialog->choice();
+        };
+        m_window->documents().open(ZAB_SOURCE_DIR "/tests/compat/16d64c38/sandbox.lab");
+        rest();
+        for (const Choice& failed : {Choice{Choice::Kind::Handout, "handout", "pdf", {}, "letter", {"3b"}},
+                                     Choice{Choice::Kind::Strip, "png", "png", "here..here"}}) {
+            part<ExportAction>().start(failed, folder.filePath("no/folder"));
+            QTRY_VERIFY_WITH_TIMEOUT(message("export").startsWith("Export failed"), 60'000);
+            const Choice again = offered();
+            QCOMPARE(again.kind, failed.kind);
+            QCOMPARE(again.format + again.range + again.paper, failed.format + failed.range + failed.paper);
+            QCOMPARE(again.omitted, failed.omitted);
+        }
+        m_window->documents().open(tests::scriptOf(kLesson));
+        rest();
+        QCOMPARE(offered().kind, Choice::Kind::Lecture);
+    }
+
     void anExportThatIsCancelledLeavesNothing() {
         const QTemporaryDir folder;
         toTheQuestion();
