@@ -79,8 +79,9 @@ Ink epochInk(Epoch epoch);
 Ink entryInk(const ViewInput& in, Zxid zxid);
 Tone toneOf(const Canvas& canvas, EntryState state, Ink ink = Ink::LogCell);
 void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell);
-/// Draws the legend for as many of these states as fit, at the right end of `line`.
-void drawLogLegend(Canvas& canvas, const QRectF& line,
+/// Draws the legend for as many of these states as fit, at the right end of `line`. It has the color of the newest
+/// entry that has been drawn.
+void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line,
                    std::vector<EntryState> states = {EntryState::Committed, EntryState::NotCommitted,
                                                      EntryState::NotOnDisk});
 

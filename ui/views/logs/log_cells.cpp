@@ -298,13 +298,13 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
     }
 }
 
-void drawLogCellLegend(Canvas& canvas, const std::vector<LogRow>& rows, const QRectF& line) {
+void drawLogCellLegend(Canvas& canvas, const ViewInput& in, const std::vector<LogRow>& rows, const QRectF& line) {
     const bool removes = std::ranges::any_of(
         rows, [](const LogRow& row) { return std::ranges::any_of(row.server->log, &LogCell::doomed); });
     std::vector<EntryState> states{EntryState::Committed, EntryState::NotCommitted, EntryState::NotOnDisk};
     if (rows.front().isPartial) states.back() = EntryState::Unsure;
     if (removes) states.insert(states.begin(), EntryState::Doomed);
-    drawLogLegend(canvas, line, std::move(states));
+    drawLogLegend(canvas, in, line, std::move(states));
 }
 
 }  // namespace zab

@@ -14,6 +14,6 @@ struct LogLane {
 void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const std::vector<LogColumn>& columns,
                   const LogLane& lane);
 /// Explains the looks of the entries from the right end of `line`, as many as fit.
-void drawLogCellLegend(Canvas& canvas, const std::vector<LogRow>& rows, const QRectF& line);
+void drawLogCellLegend(Canvas& canvas, const ViewInput& in, const std::vector<LogRow>& rows, const QRectF& line);
 
 }  // namespace zab

@@ -69,7 +69,7 @@ void drawLogsFooter(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
     else if (in.cluster.source == ViewSource::Logs && hasOnlyZxids)
         used = canvas.text(line, {ViewText::tr("Without data directories, only a few zxids are known."), {}},
                            softType(canvas));
-    if (hasLegend) drawLogCellLegend(canvas, rows, line.adjusted(used + 1, 0, 0, 0));
+    if (hasLegend) drawLogCellLegend(canvas, in, rows, line.adjusted(used + 1, 0, 0, 0));
 }
 
 void drawEmptyLogs(Canvas& canvas, const ViewInput& in, const QRectF& lanes) {

@@ -64,7 +64,7 @@ void drawStandaloneWrites(Canvas& canvas, const ViewInput& in, const Roster& ros
     drawWritesHeads(canvas, in, roster, {roster.lanes.width()}, {});
     drawRecentEntries(canvas, in, roster, &server, roster.lanes.width());
     drawRequestLines(canvas, in, roster, roster.below.right());
-    if (!in.isPlain() && !server.log.empty()) drawLogLegend(canvas, roster.footer);
+    if (!in.isPlain() && !server.log.empty()) drawLogLegend(canvas, in, roster.footer);
 }
 
 }  // namespace
@@ -100,7 +100,7 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     QRectF footer = roster.footer;
     canvas.begin({});
     if (footer.width() >= 44) footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 44, 0, 0, 0)) + 1);
-    drawLogLegend(canvas, footer);
+    drawLogLegend(canvas, in, footer);
 }
 
 }  // namespace zab
