@@ -12,6 +12,8 @@
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 
+#include <QRegularExpression>
+
 namespace zab {
 namespace {
 
@@ -110,6 +112,12 @@ QString plainWriteWords(const Request& write) {
     return form.arg(shortPathWord(write.path()), quoted.contains(u' ') ? quoted : quoted.chopped(1).mid(1));
 }
 
+/// A phrase such as "lists /a" must not look as if it could be typed. Commands, calls and znodes' names are code.
+FontRole fontOfCall(const LastCall& last) {
+    static const QRegularExpression code(QStringLiteral(R"(^((create|delete|get|set|sync) /|\w+(\(|$)))"));
+    return last.isOfRecipe || last.call.contains(code) ? FontRole::MonoStrong : FontRole::Strong;
+}
+
 /// Returns the width of the words, with a gap after each part.
 double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
     LastCall last = lastCallOf(in, client);
@@ -128,14 +136,15 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
         last.call = plainWriteWords(*way.request);
     else if (way.request && in.shows(Detail::Calls) && canvas.widthOf(requestWords(*way.request), mono) <= forCall)
         last.call = requestWords(*way.request);
-    const double call = std::min(forCall, canvas.widthOf(last.call, mono) + 0.1);
+    const Type ofCall{size, fontOfCall(last)};
+    const double call = std::min(forCall, canvas.widthOf(last.call, ofCall) + 0.1);
     QRectF words = line;
     words.setWidth(std::min(line.width(), call + 1 + canvas.widthOf(last.outcome, outcome) + 0.1));
 
     canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, words);
     canvas.describe(ViewText::tr("%1's last request").arg(clientWord(client.id)),
                     last.call + QLatin1Char('\n') + last.outcome);
-    canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, mono);
+    canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, ofCall);
     canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
     if (in.isPlain()) return words.width() + 1;
     const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
