@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/parts.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/kit/client_words.h"
@@ -293,6 +294,14 @@ QString entryStateWord(EntryState state) {
         case EntryState::Doomed: return ViewText::tr("will be removed");
     }
     return {};
+}
+
+bool isLeftOutOfSnapshot(const ClusterView& cluster, Zxid snapshot, Zxid zxid) {
+    if (cluster.isReal() || zxid.epoch() >= snapshot.epoch()) return false;
+    return zxid > cluster.committed || std::ranges::any_of(cluster.servers, [zxid](const ServerView& server) {
+               const LogCell* entry = entryAt(server.log, zxid);
+               return entry && !entry->committed;
+           });
 }
 
 // Amber and vermilion are left out: they mark evidence and removals.

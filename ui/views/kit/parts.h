@@ -74,6 +74,8 @@ bool isPing(const PacketView& packet);
 enum class EntryState : std::uint8_t { Committed, NotCommitted, Unsure, NotOnDisk, Doomed };
 EntryState entryStateOf(const LogCell& entry, const ServerView& server);
 QString entryStateWord(EntryState state);
+/// Of earlier epochs, a snapshot has only what was committed.
+bool isLeftOutOfSnapshot(const ClusterView& cluster, Zxid snapshot, Zxid zxid);
 Ink epochInk(Epoch epoch);
 /// Returns the color of the entry's epoch, or one color for all while a lesson leaves epochs out.
 Ink entryInk(const ViewInput& in, Zxid zxid);

@@ -166,14 +166,10 @@ const PacketView* incomingAt(const LogRow& row, Zxid zxid) {
     return found == row.incoming.end() ? nullptr : *found;
 }
 
-/// Of earlier epochs, a snapshot has only what was committed.
+/// A fold is left out of a snapshot only if none of its entries can have been committed.
 bool isLeftOutOf(Zxid snapshot, const LogColumn& column, const ClusterView& cluster) {
-    if (cluster.isReal() || column.last.epoch() >= snapshot.epoch()) return false;
-    return column.first > cluster.committed ||
-           std::ranges::any_of(cluster.servers, [&column](const ServerView& server) {
-               const LogCell* entry = entryAt(server.log, column.first);
-               return column.kind == LogColumn::Kind::Entry && entry && !entry->committed;
-           });
+    const bool isJudgedAsOne = column.kind == LogColumn::Kind::Entry || column.first > cluster.committed;
+    return isJudgedAsOne && isLeftOutOfSnapshot(cluster, snapshot, column.last);
 }
 
 LogContent logContentOf(const ClusterView& cluster, const LogRow& row, const LogColumn& column) {

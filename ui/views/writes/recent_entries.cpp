@@ -31,6 +31,29 @@ bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
 /// Without zxids, an entry goes by its path. One that has none, such as a new session, is left out.
 bool hasPathToShow(const LogCell& entry) { return !entry.path.empty() && !entry.voided; }
 
+/// What came in a snapshot is not in the log, but the server has it all the same.
+void drawEntriesInSnapshot(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
+                           const QRectF& cells) {
+    const auto isInSnapshot = [&](Zxid zxid) {
+        return zxid <= server.diskSnapshot && zxid < server.log.front().zxid &&
+               !isLeftOutOfSnapshot(in.cluster, server.diskSnapshot, zxid);
+    };
+    const std::vector<Zxid>& zxids = window.zxids;
+    const auto leftOf = [&](auto column) {
+        return cells.left() + window.pitch * static_cast<double>(column - zxids.begin());
+    };
+    int bars = 0;
+    for (auto first = std::ranges::find_if(zxids, isInSnapshot); first != zxids.end();) {
+        const auto end = std::find_if_not(first, zxids.end(), isInSnapshot);
+        const QRectF bar(leftOf(first), cells.top(), leftOf(end) - leftOf(first) - 0.3, cells.height());
+        canvas.begin(keyOf("entries in snapshot", server.id.value, bars++), {}, bar);
+        canvas.box(bar, canvas.solid(Ink::Commit, Ink::OnCommit), Edge::Thin, 0.35);
+        canvas.text(bar, {ViewText::tr("snapshot"), QStringLiteral("SNAP"), QStringLiteral("…")},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+        first = std::find_if(end, zxids.end(), isInSnapshot);
+    }
+}
+
 void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
                    const QRectF& line) {
     const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
@@ -64,16 +87,7 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     if (later > 0)
         canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()) - 0.15, 0, 0.5, 0),
                     {QStringLiteral("+%1").arg(later), QStringLiteral("…"), {}}, softType(canvas));
-    // What came in a snapshot is not in the log, but the server has it all the same.
-    const auto inSnapshot = std::ranges::count_if(
-        window.zxids, [&server](Zxid zxid) { return zxid <= server.diskSnapshot && zxid < server.log.front().zxid; });
-    if (inSnapshot > 0) {
-        const QRectF bar(cells.left(), line.top(), window.pitch * static_cast<double>(inSnapshot) - 0.3, line.height());
-        canvas.begin(keyOf("entries in snapshot", server.id.value), {}, bar);
-        canvas.box(bar, canvas.solid(Ink::Commit, Ink::OnCommit), Edge::Thin, 0.35);
-        canvas.text(bar, {ViewText::tr("snapshot"), QStringLiteral("SNAP"), QStringLiteral("…")},
-                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
-    }
+    drawEntriesInSnapshot(canvas, in, server, window, cells);
     for (const LogCell& entry : server.log) {
         const bool isZxidReusedLater = entryAt(server.log, entry.zxid) != &entry;
         if (!isShown(entry) || isZxidReusedLater) continue;
