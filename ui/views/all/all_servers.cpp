@@ -173,7 +173,10 @@ private:
             const ProposalView& proposal = counter.proposal;
             const QString zxid = zxidWord(proposal.zxid);
             const auto counted = [&](const QString& form) {
-                return form.arg(proposal.acks.size()).arg(m_leader->voters);
+                if (proposal.lists.empty()) return form.arg(proposal.acks.size()).arg(m_leader->voters);
+                // A reconfig needs a quorum of both lists, and the column has room for the one that lacks more ACKs.
+                const auto lacking = [](const std::pair<int, int>& list) { return list.second - list.first; };
+                return acksAgainstQuorum(std::ranges::max(proposal.lists, {}, lacking));
             };
             const QString count = counter.isCommitted ? ViewText::tr("done") : counted(ViewText::tr("%1 of %2"));
             const QRectF head(column.left(), m_roster.columnHeads.top(), m_ackPitch, m_roster.columnHeads.height());

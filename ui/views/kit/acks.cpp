@@ -65,6 +65,10 @@ std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leade
     return counters;
 }
 
+QString acksAgainstQuorum(const std::pair<int, int>& list) {
+    return QString::number(list.first) + QChar(list.first < list.second ? u'<' : u'≥') + QString::number(list.second);
+}
+
 Zxid focusedZxid(const ViewInput& in, ServerId server) {
     if (!in.isFocus(server)) return {};
     const Event& e = *in.focus;

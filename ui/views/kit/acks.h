@@ -16,6 +16,8 @@ struct AckCounter {
 /// from before a question are left out once their COMMITs have arrived, because their ACKs could give away the answer.
 std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leader, std::size_t most);
 
+/// Compares the ACKs from one server list with its quorum: "1<2" or "3≥3".
+QString acksAgainstQuorum(const std::pair<int, int>& list);
 /// The proposal that the step just taken is about at this server; zero if there is none.
 Zxid focusedZxid(const ViewInput& in, ServerId server);
 

@@ -22,13 +22,9 @@ std::pair<QString, QString> ackCountWords(const AckCounter& counter, int voters,
         const auto words = [](const std::pair<int, int>& list) {
             return ViewText::tr("has %1, needs %2").arg(list.first).arg(list.second);
         };
-        const auto brief = [](const std::pair<int, int>& list) {
-            return QString::number(list.first) + QChar(list.first < list.second ? u'<' : u'≥') +
-                   QString::number(list.second);
-        };
         const auto &old = proposal.lists[0], &next = proposal.lists[1];
         return {ViewText::tr("old list %1; new list %2").arg(words(old), words(next)),
-                brief(old) + QLatin1Char(' ') + brief(next)};
+                acksAgainstQuorum(old) + QLatin1Char(' ') + acksAgainstQuorum(next)};
     }
     const auto count = static_cast<int>(proposal.acks.size());
     return {ViewText::tr("%1 of %2 ACKs").arg(count).arg(voters), QStringLiteral("%1/%2").arg(count).arg(voters)};
