@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Compares what the views draw with the simulator's state. Each claim is a row, which fails if a picture breaks it, or
+// if no staged run has a telling case for it. With ZAB_PICTURES=FOLDER, the first picture of each failure is saved.
+#include "tests/ui/views/audit/acks.h"
+#include "tests/ui/views/audit/buttons.h"
+#include "tests/ui/views/audit/clients.h"
+#include "tests/ui/views/audit/history.h"
+#include "tests/ui/views/audit/logs.h"
+#include "tests/ui/views/audit/network.h"
+#include "tests/ui/views/audit/recipes.h"
+#include "tests/ui/views/audit/registries.h"
+#include "tests/ui/views/audit/runs.h"
+#include "tests/ui/views/audit/votes.h"
+#include "tests/ui/views/expected_packets.h"
+#include "tests/ui/views/view_fixture.h"
+#include "ui/views/timeline/timeline_scene.h"
+
+using namespace zab;
+namespace pictures = zab::tests::pictures;
+
+class TestPictureAudit : public ViewFixture {
+    Q_OBJECT
+
+    struct Place {
+        QSize size;
+        ShownDetails details = {};
+        bool isInspected = false;  ///< Pings are shown, each vote is a step, and the root shows all its children.
+    };
+    std::vector<Place> m_places;
+    QString m_refused;
+
+    static void audit(const pictures::Picture& p) {
+        using enum ViewKind;
+        auditServers(p);
+        auditClients(p);
+        auditMessages(p);
+        auditButtons(p);
+        if (p.view == Overview) auditLeadersCount(p);
+        if (p.view == Election) auditLinksToLeaders(p);
+        if (p.view == Overview) auditOverviewLinks(p);
+        if (p.view == Election || p.view == All) auditVotes(p);
+        if (p.view == Writes || p.view == All) auditQueues(p);
+        if (p.view == Writes || p.view == All) auditAcks(p);
+        if (p.view == Writes || p.view == Logs) auditLogs(p);
+        if (p.view == Tree) auditTree(p);
+        if (p.view == Locks) auditLocks(p);
+        if (p.view == All) auditZnodeList(p);
+        if (p.view == All) auditWaiters(p);
+        if (p.view == All) auditChart(p);
+        if (p.view == Cap) auditRegistries(p);
+        if (p.view == Sequence) auditSequence(p);
+    }
+
+    static StageScene endOfTimeline(const tests::Moment& moment) {
+        Timeline line;
+        line.follow(moment.trace, moment.cluster, moment.cluster.now);
+        TimelineOptions options;
+        options.size = {1200, 600};
+        options.measure = AxisMeasure::Events;
+        options.from = static_cast<double>(moment.trace.size() - 60);
+        options.span = 80;
+        options.cursor = line.end();
+        options.words = true;
+        return timelineScene(line, options, pictures::Picture::theme());
+    }
+
+    static void saveIfFailed(ViewKind view, const tests::Moment& moment, QSize size, const QString& name) {
+        const auto isOfIt = [&name](const auto& claim) { return claim.second.firstFailure.contains(name); };
+        if (!qEnvironmentVariableIsSet("ZAB_PICTURES") || std::ranges::none_of(pictures::records(), isOfIt)) return;
+        StagePainter painter;
+        imageOf(pictureOf(sceneOf(view, moment, size), Theme::light()), 1, painter)
+            .save(qEnvironmentVariable("ZAB_PICTURES") + '/' + name + ".png");
+    }
+
+    /// A staged run has the seed 0, and is drawn in every place. A random run gets the largest place and one other.
+    void look(const Lab& lab, const QString& run, std::uint64_t seed) const {
+        tests::Moment moment = tests::momentOf(lab, QString("%1-step%2").arg(run).arg(lab.step()));
+        moment.options.paths = {"/a"};
+        moment.options.words = false;
+        ClientStories stories;
+        stories.take(moment.trace, 0, moment.trace.size());
+        moment.options.stories[2] = stories.of(ClientId{2}, moment.trace);
+        tests::Moment due = moment;
+        due.cluster.packets = tests::expectedPackets(moment.cluster, moment.trace);
+        const QString repeat = QString("; repeat with: %1./lab test tst_picture_audit")
+                                   .arg(seed > 0 ? QString("ZAB_SEED=%1 ").arg(seed) : QString());
+        for (std::size_t i = 0; i < m_places.size(); ++i) {
+            if (seed > 0 && i > 0 && i != 1 + static_cast<std::size_t>(lab.step()) % (m_places.size() - 1)) continue;
+            const Place& place = m_places[i];
+            moment.options.details = place.details;
+            moment.options.hidePings = !place.isInspected;
+            moment.options.stepByVote = place.isInspected;
+            moment.options.toggled.clear();
+            if (place.isInspected) moment.options.toggled.insert("tree all /");
+            moment.options.opened.assign(i % 2 == 0 ? 1 : 0, ClientId{2});
+            due.options = moment.options;
+            for (const ViewKind view : kAllViews) {
+                // These two views have no plain form.
+                if (!place.details.isEverything() && (view == ViewKind::All || view == ViewKind::Sequence)) continue;
+                const bool isBlank = (view == ViewKind::Cap && !due.cluster.cap.any) ||
+                                     (view == ViewKind::Locks && due.cluster.recipes.empty());
+                if (isBlank) continue;
+                const QString name = QString("%1-%2-place%3").arg(moment.name, pictures::spell(viewName(view))).arg(i);
+                audit({lab,
+                       due,
+                       view,
+                       sceneOf(view, moment, place.size, pictures::Picture::theme()),
+                       {name + repeat, seed == 0}});
+                saveIfFailed(view, moment, place.size, name);
+            }
+        }
+        pictures::auditTimeline(
+            {lab, due, ViewKind::Sequence, endOfTimeline(moment), {moment.name + "-timeline" + repeat, seed == 0}});
+    }
+
+private slots:
+    void initTestCase() {
+        Language language;
+        language.use("en");
+        // A detail that a script names later is hidden until then.
+        const auto only = [](const std::string& names) {
+            return ShownDetails(tests::scriptOf("servers 3\ndetails " + names + "\n"), 1);
+        };
+        m_places = {{kLargeSize},
+                    {kUsualSize, {}, true},
+                    {{670, 270}},
+                    {kUsualSize, only("logs acks\nstart all\ndetails ballots")},
+                    {{390, 480}, only("zxids epochs sync packets queues ballots phases timeouts sessions threads")}};
+        for (const pictures::StagedRun& run : pictures::stagedRuns()) {
+            if (qEnvironmentVariableIsSet("ZAB_SEED")) break;
+            Lab lab(tests::scriptOf(run.setUp + '\n').scenario);
+            m_refused += pictures::play(lab, run.lines, [&](const Lab& now) { look(now, run.name, 0); });
+        }
+        for (const std::uint64_t seed : tests::seedsToTry(8, 400))
+            pictures::playRandomRun(seed, [&](const Lab& now) { look(now, QString("seed%1").arg(seed), seed); });
+    }
+
+    void everyStagedLineIsCarriedOut() { QCOMPARE(m_refused, QString()); }
+
+    void everyPictureIsTrue_data() {
+        QTest::addColumn<int>("proofs");
+        QTest::addColumn<QString>("failure");
+        for (const auto& [claim, record] : pictures::records())
+            QTest::newRow(std::string(claim).c_str()) << record.proofs << record.firstFailure;
+    }
+
+    void everyPictureIsTrue() {
+        QFETCH(int, proofs);
+        QFETCH(QString, failure);
+        QVERIFY2(failure.isEmpty(), qPrintable(failure));
+        QVERIFY2(proofs > 0 || qEnvironmentVariableIsSet("ZAB_SEED"), "No staged run has a telling case.");
+    }
+};
+
+QTEST_MAIN(TestPictureAudit)
+#include "tst_picture_audit.moc"
