@@ -71,8 +71,18 @@ void ManualWindow::addKeys() {
     });
     key(QKeySequence(Qt::SHIFT | Qt::Key_Return), [this] { find(true); });
     key(QKeySequence(Qt::ALT | Qt::Key_Left), [this] { back(); });
-    for (const int plus : {Qt::Key_Plus, Qt::Key_Equal}) key(QKeySequence(Qt::CTRL | Qt::Key(plus)), [this] { m_page->zoomIn(); });
-    key(QKeySequence(Qt::CTRL | Qt::Key_Minus), [this] { m_page->zoomOut(); });
+    // QTextEdit::zoomIn() does nothing to a font whose size is given in pixels.
+    const auto zoom = [this](int pixels) {
+        const QString where = section();
+        QFont font = m_page->font();
+        font.setPixelSize(std::clamp(m_page->fontInfo().pixelSize() + pixels, 9, 48));
+        m_page->setFont(font);
+        showPage(m_name);
+        goTo(where);
+    };
+    for (const int plus : {Qt::Key_Plus, Qt::Key_Equal})
+        key(QKeySequence(Qt::CTRL | Qt::Key(plus)), [zoom] { zoom(2); });
+    key(QKeySequence(Qt::CTRL | Qt::Key_Minus), [zoom] { zoom(-2); });
 }
 
 void ManualWindow::load() {
