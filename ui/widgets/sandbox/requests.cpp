@@ -110,6 +110,8 @@ void Requests::send(const std::vector<Command>& commands) {
 void Requests::adopt(const Command& command) {
     const CommandTraits traits = traitsOf(command, m_shell.bench.client.scenario());
     if (traits.role != CommandRole::Request || traits.kind == CommandTraits::Kind::Other) return;
+    // Placing a client sends nothing, so no result would ever stop Play.
+    if (std::holds_alternative<StandAt>(command)) return;
     if (areHeld()) m_shell.bench.client.post(Pause{});
     begin(command, playsForOthers());
 }
