@@ -147,6 +147,14 @@ void installStage(Shell& shell) {
                        .menu = {"view.options"},
                        .isChecked = [hidesPings] { return !hidesPings(); }},
                       [stages, hidesPings] { stages->setPingsVisible(hidesPings()); });
+    // The view's own menu also has this switch, and the menu bar and the other side of a comparison must follow it.
+    const auto followPings = [&shell, stages, hidesPings] {
+        stages->setPingsVisible(!hidesPings());
+        shell.actions.refresh();
+    };
+    QObject::connect(&stages->stage(), &StageView::menuBegun, stages, [stages, followPings](QMenu* menu, ActorId of) {
+        if (of == ActorId()) QObject::connect(menu, &QMenu::triggered, stages, followPings);
+    });
     addReduceMotion(shell, *stages);
     shell.actions.add({.id = "view.resetPlaces",
                        .label = QT_TRANSLATE_NOOP("Shell", "Reset server positions"),
