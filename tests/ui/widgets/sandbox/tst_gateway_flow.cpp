@@ -7,6 +7,8 @@
 #include "ui/widgets/sandbox/gateway_panel.h"
 #include "ui/widgets/shell/documents.h"
 
+#include <QClipboard>
+#include <QLabel>
 #include <QLineEdit>
 #include <QTcpSocket>
 #include <QtEndian>
@@ -136,6 +138,29 @@ private slots:
     void aCrashClosesItsSocket() {
         m_window->client().execute(CrashServer{{1}});
         QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
+    void thePanelCountsConnectionsCopiesTheAddressAndStopsThePings() {
+        shell().hide("gateway");
+        action("show.gateway").trigger();
+        const auto says = [this](const char* words) {
+            return std::ranges::any_of(part<GatewayPanel>().findChildren<QLabel*>(), [words](const QLabel* label) {
+                return label->isVisible() && label->text().contains(words);
+            });
+        };
+        const auto use = [this](const char* text) {
+            for (QAbstractButton* one : part<GatewayPanel>().findChildren<QAbstractButton*>())
+                if (one->text() == text) one->click();
+        };
+        QTRY_VERIFY(says("Connections: 1."));
+        use("Copy");
+        QCOMPARE(QGuiApplication::clipboard()->text().toStdString(), progress().gateway.value().connectString);
+        for (const bool answers : {false, true}) {
+            use("Reply to client pings");
+            QTRY_COMPARE(progress().gateway.value().options.answersPings, answers);
+            QCOMPARE(says("their sessions can expire"), !answers);
+            QVERIFY(says("Connections: 1.") && !says("Anyone on your network"));
+        }
     }
 
 private:
