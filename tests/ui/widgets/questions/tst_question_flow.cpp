@@ -6,11 +6,14 @@
 #include "ui/features/course/curriculum.h"
 #include "ui/widgets/classroom/phone_room.h"
 #include "ui/widgets/classroom/presenter_strip.h"
+#include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/words/narration/step_caption.h"
 
 #include <QAccessible>
+#include <QLabel>
 #include <QMenu>
+#include <QProgressBar>
 #include <QTextBrowser>
 
 using namespace zab;
@@ -239,6 +242,58 @@ private slots:
                          qPrintable(lesson.path));
             }
         }
+    }
+
+    void theQuestionsActionsWaitForTheirTurn() {
+        const auto enabled = [this] {
+            QStringList ids;
+            for (const char* id : {"study.hint", "question.why", "question.try", "question.again"})
+                if (action(id).isEnabled()) ids << id;
+            return ids.join(' ');
+        };
+        QCOMPARE(enabled(), "");
+        toTheQuestion();
+        QCOMPARE(enabled(), "question.again");
+        press(Qt::Key_PageDown);
+        QTRY_COMPARE(enabled(), "question.why question.try question.again");
+        trigger("question.again");
+        trigger("study");
+        trigger("study.hint");
+        QCOMPARE(message("question"), "Hint: Compare the logs.");
+        QCOMPARE(enabled(), "question.again");
+    }
+
+    void theLecturerSeesEachOptionsHands() {
+        toTheQuestion();
+        for (const Qt::Key key :
+             {Qt::Key_Return, Qt::Key_9, Qt::Key_Tab, Qt::Key_4, Qt::Key_Backtab, Qt::Key_7, Qt::Key_Escape, Qt::Key_3})
+            press(key);
+        PresenterVotes votes(poll());
+        votes.refresh(5);
+        QStringList shown;
+        for (const QLabel* label : votes.findChildren<QLabel*>())
+            if (label->isVisibleTo(&votes)) shown << label->text();
+        QCOMPARE(shown.join('|'), "Votes: 12 · phones: 5|1|7|2 ✓|4|3|1");
+        QCOMPARE(votes.findChildren<QProgressBar*>().at(1)->text(), "33%");
+    }
+
+    void theStripsButtonsMoveTheLesson() {
+        toTheQuestion();
+        press(Qt::Key_F7);
+        auto& own = part<PresenterStrip>();
+        const auto notes = [&own] { return own.findChild<QLabel*>("notes")->text(); };
+        QTest::mousePress(button("peek", &own), Qt::LeftButton);
+        QCOMPARE(notes(), "Wait a minute.");
+        QTest::mouseRelease(button("peek", &own), Qt::LeftButton);
+        QCOMPARE(notes(), "Hidden until the answer is revealed.");
+        click("on", &own);
+        QCOMPARE(caption(), "Equal logs, larger id.");
+        click("back", &own);
+        QVERIFY(poll().isAtQuestion());
+        click("reset", &own);
+        QCOMPARE(view().step, 0);
+        click("blank", &own);
+        QVERIFY(shell().mode.state().isBlank);
     }
 
 private:
