@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The actions of the menus File, View and Help, and a reminder to test each new action.
+#include "tests/ui/widgets/controls_fixture.h"
+#include "ui/widgets/help/manual_pages.h"
+#include "ui/widgets/help/manual_window.h"
+
+#include <QDirIterator>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+using namespace zab;
+
+class TestActions : public ControlsFixture {
+    Q_OBJECT
+
+    /// The sources of the window's tests, without the one that clicks at random.
+    static QString testSources() {
+        QString all;
+        QDirIterator files(ZAB_SOURCE_DIR "/tests/ui/widgets", {"tst_*.cpp"}, QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            QFile file(files.next());
+            if (files.fileName() != "tst_random_clicks.cpp" && file.open(QIODevice::ReadOnly))
+                all += QString::fromUtf8(file.readAll());
+        }
+        return all;
+    }
+
+private slots:
+    void init() {
+        useOwnSettings();
+        openThree();
+    }
+    void cleanup() {
+        dropWindow();
+        m_look.setMode(Appearance::Mode::Light);
+    }
+
+    /// This finds an action that was forgotten. It cannot tell whether a test that names one checks its effect.
+    void everyActionIsNamedByATest() {
+        // Other tests go through these families by number or by label.
+        const QRegularExpression family(R"(^(lesson\.story-.+|(lesson\.|step\.size|question\.option)\d+)$)");
+        // Other actions open these panels, and only tests/desktop has two screens to swap.
+        const QStringList exempt{"show.new-recipe", "show.ensemble", "show.win", "show.summary", "presenter.swap"};
+        const QString sources = testSources();
+        QStringList unnamed;
+        for (const ActionSpec& spec : shell().actions.specs()) {
+            const QString id = QString::fromStdString(spec.id);
+            if (!id.contains(family) && !exempt.contains(id) && !sources.contains('"' + id + '"')) unnamed << id;
+        }
+        QVERIFY2(unnamed.isEmpty(), qPrintable("Test the effect of: " + unnamed.join(", ")));
+    }
+
+    void eachViewHasItsAction() {
+        using enum ViewKind;
+        const std::pair<const char*, ViewKind> views[] = {
+            {"show.election", Election}, {"show.writes", Writes}, {"show.logs", Logs},
+            {"show.tree", Tree},         {"show.locks", Locks},   {"show.sequence", Sequence},
+            {"show.all", All},           {"show.cap", Cap},       {"show.overview", Overview}};
+        for (const auto& [id, kind] : views) {
+            trigger(id);
+            QVERIFY2(stage().kinds() == std::vector{kind}, id);
+        }
+        trigger("show.details");
+        QVERIFY(details().isVisible());
+        for (const bool isOpen : {true, false}) {
+            trigger("console");
+            QCOMPARE(shell().isShown("console"), isOpen);
+        }
+    }
+
+    void theLookIsChosen() {
+        for (const bool isDark : {true, false}) {
+            trigger(isDark ? "theme.dark" : "theme.light");
+            QCOMPARE(m_window->palette().color(QPalette::Window).lightness() < 128, isDark);
+            QVERIFY(action("theme.dark").isChecked() == isDark && action("theme.light").isChecked() != isDark);
+        }
+        trigger("theme.system");
+        QCOMPARE(m_look.mode(), Appearance::Mode::System);
+        trigger("language.zh_CN");
+        QCOMPARE(action("run.next").text(), "下一步");
+        QVERIFY(!action("language.en").isChecked());
+        trigger("language.en");
+        QCOMPARE(action("run.next").text(), "Next");
+        trigger("text.larger");
+        QCOMPARE(m_look.textPercent(), 125);
+    }
+
+    void reducedMotionIsRemembered() {
+        for (const bool isReduced : {false, true}) {
+            trigger("view.reduceMotion");
+            QCOMPARE(stage().isAnimated(), !isReduced);
+            QCOMPARE(action("view.reduceMotion").isChecked(), isReduced);
+            stage().setAnimated(true);
+            emit shell().restoringSettings();
+            QCOMPARE(stage().isAnimated(), !isReduced);
+        }
+    }
+
+    void theClassGetsAWindowOnlyIfThatIsChosen() {
+        const std::array<std::string, 3> choices{"present.inWindow", "present.here", "present.elsewhere"};
+        for (const std::string& id : choices) {
+            trigger(id);
+            for (const std::string& other : choices) QCOMPARE(action(other).isChecked(), other == id);
+            trigger("present");
+            QCOMPARE(shell().mode.state().hasClassWindow(), id == "present.inWindow");
+            trigger("present.stop");
+        }
+    }
+
+    void aFileIsSavedUnderAnotherNameAndOpenedAgain() {
+        const QString first = m_folder.filePath("first.lab"), second = m_folder.filePath("second.lab");
+        for (const QString& path : {first, second}) {
+            clickPower(2);
+            trigger("file.saveAs");
+            chooseFile(path);
+            QTRY_COMPARE(shell().documents.path(), path);
+        }
+        trigger("file.open");
+        chooseFile(first);
+        QVERIFY(shell().documents.path() == first && !isRunning(server(2)));
+        chooseIn("file.recent", "second.lab");
+        QVERIFY(shell().documents.path() == second && isRunning(server(2)));
+        action("quit").trigger();
+        QVERIFY(!m_window->isVisible());
+    }
+
+    void theKeyTakesTheNewestOfferAndAButtonItsOwn() {
+        QString taken;
+        const auto offer = [&taken](const QString& name) {
+            return UserMessage::Offer{name, [&taken, name] { taken += name; }};
+        };
+        shell().messages.post({.owner = "older", .text = "Older", .offers = {offer("a")}});
+        shell().messages.post({.owner = "newer", .text = "Newer", .offers = {offer("b"), offer("c")}});
+        trigger("message.accept");
+        QCOMPARE(taken, "b");
+        shell().messages.post({.owner = "older", .text = "Again", .offers = {offer("d"), offer("e")}});
+        clickText("e");
+        QCOMPARE(taken, "be");
+    }
+
+    void theFocusGoesToTheNextPartAndBack() {
+        showView("event");
+        stage().setFocus();
+        const auto height = [this] { return m_window->focusWidget()->mapTo(m_window.get(), QPoint()).y(); };
+        const int ofView = height();
+        trigger("focus.next");
+        QVERIFY(height() > ofView);
+        trigger("focus.previous");
+        QVERIFY(stage().hasFocus());
+    }
+
+    void helpListsEachKeyBesideItsAction() {
+        trigger("help.keys");
+        const QString keys = dialog().findChild<QTextBrowser*>()->toPlainText();
+        QVERIFY2(keys.contains("\nJ\nNext bookmark\n"), qPrintable(keys));
+        answerDialog("Close");
+        QVERIFY(!QApplication::activeModalWidget());
+        trigger("help.about");
+        QVERIFY(dialog().findChild<QTextBrowser*>()->toPlainText().contains("GNU General Public License"));
+    }
+
+    void theManualGoesToTheChosenPageAndSection() {
+        trigger("help.real");
+        auto& manual = part<ManualWindow>();
+        QCOMPARE(manual.pageName(), "real-zookeeper.md");
+        const std::vector<ManualPage> pages = manualPages("en");
+        const ManualPage& before = pages.at(control<QComboBox>("Page").currentIndex() - 1);
+        pick("Page", before.title);
+        QCOMPARE(manual.pageName(), before.name);
+        trigger("help.reference");
+        QCOMPARE(manual.pageName(), "zookeeper.md");
+        pick("Contents", "    2.4");
+        QCOMPARE(manual.section(), "2.4");
+        enter("Find", "leader");
+        press(Qt::Key_Return);
+        const int firstHit = manual.page().textCursor().position();
+        press(Qt::Key_Return);
+        QVERIFY(manual.page().textCursor().position() > firstHit);
+        press(Qt::Key_Return, Qt::ShiftModifier);
+        QCOMPARE(manual.page().textCursor().position(), firstHit);
+        const auto letters = [&manual] { return QFontInfo(manual.page().document()->defaultFont()).pixelSize(); };
+        const int normal = letters();
+        const QString section = manual.section();
+        press(Qt::Key_Plus, Qt::ControlModifier);
+        QVERIFY(letters() > normal);
+        QCOMPARE(manual.section(), section);
+        press(Qt::Key_Minus, Qt::ControlModifier);
+        QCOMPARE(letters(), normal);
+        press(Qt::Key_Escape);
+        QVERIFY(!manual.isVisible());
+    }
+
+    void searchNamesEachServersStateAndAClickGoesThere() {
+        perform("freeze S1");
+        trigger("search");
+        enter("Search", "server S");
+        auto& results = control<QTreeWidget>("Search results");
+        const QStringList expected{"S1 frozen", "S2 follower (FOLLOWING)", "S3 leader (LEADING)"};
+        for (int row = 0; row < 3; ++row) QCOMPARE(results.model()->index(row, 1).data().toString(), expected.at(row));
+        clickRow(results, results.model()->index(2, 1));
+        QCOMPARE(selection(), Selection::ofServer({3}));
+        QVERIFY(details().isVisible() && m_window->lens().treeServer() == ServerId{3});
+    }
+};
+
+QTEST_MAIN(TestActions)
+#include "tst_actions.moc"
