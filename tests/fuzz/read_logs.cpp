@@ -2,7 +2,7 @@
 // Any bytes as a log: every fact cites a printable line, and neither chunks nor a tight budget break anything.
 #include "engine/core/base/utf8.h"
 #include "engine/real_ensemble/logs/archive_reader.h"
-#include "engine/real_ensemble/logs/line_order.h"
+#include "engine/real_ensemble/logs/line_joiner.h"
 #include "engine/real_ensemble/logs/line_stream.h"
 #include "tests/engine/real_ensemble/logs/fact_text.h"
 #include "tests/fuzz/readers.h"

@@ -5,7 +5,7 @@
 #include "engine/core/files/files.h"
 #include "engine/core/platform/standard_input.h"
 #include "engine/real_ensemble/logs/archive_reader.h"
-#include "engine/real_ensemble/logs/line_order.h"
+#include "engine/real_ensemble/logs/line_joiner.h"
 #include "engine/real_ensemble/logs/line_stream.h"
 #include "engine/real_ensemble/logs/log_collector.h"
 #include "engine/real_ensemble/logs/text_scan.h"
