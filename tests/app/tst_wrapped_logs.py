@@ -93,8 +93,12 @@ class Wrapped(Logs):
         for width in (100, 105, 110):
             self.assertEqual(self.problems({"zk.log": wrapped(log, fold, width)}), ["too-many-files"])
 
+    def test_one_record_is_joined_at_the_default_width_of_a_terminal(self):
+        log = server("Error accepting new connection: Too many open files").encode()
+        self.assertEqual(self.problems({"zk.log": wrapped(log, fold, 80)}), ["too-many-files"])
+
     def test_text_below_the_longest_line_stays_apart(self):
-        for width in (80, 90, 120):
+        for width in (81, 90, 121):
             for times in (1, 9):
                 message = "Disk is odd".ljust(width + 1 - len(server("")), "d")
                 found = self.found("".join(server(message, at) + "and then it hung\n" for at in range(times)))

@@ -54,6 +54,13 @@ bool beginsLogLine(std::string_view row, LogLineParser& parser) {
     return colon < kLongestStamp && scan::hasShape(row.substr(colon - 2), "00:00:00");
 }
 
+/// A longest line rarely has a terminal's default width by chance, whereas any text can have a ragged edge.
+std::size_t breaksThatProve(LineWrap wrap) {
+    constexpr std::array<std::size_t, 4> kDefaultWidths{80, 100, 120, 132};
+    if (wrap.isAtSpaces) return 5;
+    return std::ranges::count(kDefaultWidths, wrap.width) > 0 ? 1 : 2;
+}
+
 /// A block of rows, which may be whole lines or pieces of them.
 class RowBlock {
 public:
@@ -165,10 +172,9 @@ private:
         return 4 * ragged.size() > flush.size();
     }
 
-    /// Any log has a longest line, and other text may follow it. So it takes a join that makes sense, or several
+    /// Any log has a longest line, and other text may follow it. So it takes a join that makes sense, or enough
     /// different rows that end at the edge.
     bool shows(LineWrap wrap) {
-        const std::size_t enough = wrap.isAtSpaces ? 5 : 2;
         std::set<std::string> misfits;
         bool isRest = false;
         for (std::size_t i = 0; i < m_rows.size(); ++i) {
@@ -181,7 +187,7 @@ private:
             if (isRest && hasWordsBelow && (isFull || wrap.isAtSpaces)) m_breaks.insert(kindOf(i));
             if (!isRest && (isFull || hasWordsBelow)) misfits.insert(kindOf(i));
         }
-        return m_breaks.size() >= enough && m_breaks.size() > 2 * misfits.size();
+        return m_breaks.size() >= breaksThatProve(wrap) && m_breaks.size() > 2 * misfits.size();
     }
 
     LogLineParser& m_parser;
