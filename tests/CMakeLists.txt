@@ -149,7 +149,7 @@ elseif(ZAB_SANITIZE MATCHES "fuzzer-no-link")  # without log_reader.cpp, which o
     find_package(ZLIB REQUIRED)
     find_package(LibArchive REQUIRED)
     find_package(Qt6 REQUIRED COMPONENTS Core)
-    file(GLOB logSources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/engine/real_ensemble/logs/*.cpp"
+    file(GLOB_RECURSE logSources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/engine/real_ensemble/logs/*.cpp"
         "${PROJECT_SOURCE_DIR}/engine/real_ensemble/problems/*.cpp")
     list(FILTER logSources EXCLUDE REGEX "/log_reader\\.cpp$")
     add_library(log_reader STATIC ${logSources})

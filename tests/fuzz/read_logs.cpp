@@ -3,7 +3,7 @@
 #include "engine/core/base/utf8.h"
 #include "engine/real_ensemble/logs/archive_reader.h"
 #include "engine/real_ensemble/logs/line_joiner.h"
-#include "engine/real_ensemble/logs/line_stream.h"
+#include "engine/real_ensemble/logs/text/line_stream.h"
 #include "tests/engine/real_ensemble/logs/fact_text.h"
 #include "tests/fuzz/readers.h"
 

@@ -3,7 +3,7 @@
 #include "engine/real_ensemble/incident/incident_json.h"
 
 #include "engine/core/base/split.h"
-#include "engine/real_ensemble/logs/legacy_text.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "engine/simulator/trace/json.h"
 
 #include <algorithm>

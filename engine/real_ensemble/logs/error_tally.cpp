@@ -3,7 +3,7 @@
 #include "engine/real_ensemble/logs/error_tally.h"
 
 #include "engine/real_ensemble/logs/log_piece.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Works out which server wrote a piece if none of its lines names the server.
 #include "engine/real_ensemble/logs/log_piece.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 #include <array>

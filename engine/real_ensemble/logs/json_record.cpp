@@ -3,7 +3,7 @@
 #include "engine/real_ensemble/logs/json_record.h"
 
 #include "engine/core/base/utf8.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <array>
 #include <vector>

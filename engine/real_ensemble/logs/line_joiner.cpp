@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/line_joiner.h"
 
-#include "engine/real_ensemble/logs/line_stream.h"
+#include "engine/real_ensemble/logs/text/line_stream.h"
 
 #include <algorithm>
 #include <array>

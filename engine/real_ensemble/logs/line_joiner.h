@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/real_ensemble/logs/line_order.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 namespace zab::real {
 

@@ -3,9 +3,9 @@
 // goes where the line before it went, unless something suggests that another log has begun.
 #include "engine/real_ensemble/logs/log_collector.h"
 
-#include "engine/real_ensemble/logs/legacy_text.h"
 #include "engine/real_ensemble/logs/prose.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "engine/real_ensemble/logs/log_line.h"
 
 #include "engine/real_ensemble/logs/json_record.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 #include <optional>

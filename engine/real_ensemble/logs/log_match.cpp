@@ -2,7 +2,7 @@
 // Matches messages against the table of patterns, which is cut into steps once.
 #include "engine/core/base/check.h"
 #include "engine/real_ensemble/logs/log_patterns.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 #include <array>

@@ -3,8 +3,8 @@
 #include "engine/real_ensemble/logs/log_piece.h"
 
 #include "engine/core/base/utf8.h"
-#include "engine/real_ensemble/logs/legacy_text.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 

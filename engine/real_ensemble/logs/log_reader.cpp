@@ -6,9 +6,9 @@
 #include "engine/core/platform/standard_input.h"
 #include "engine/real_ensemble/logs/archive_reader.h"
 #include "engine/real_ensemble/logs/line_joiner.h"
-#include "engine/real_ensemble/logs/line_stream.h"
 #include "engine/real_ensemble/logs/log_collector.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/line_stream.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 #include "engine/zookeeper/storage/data_file_name.h"
 
 #include <QCoreApplication>

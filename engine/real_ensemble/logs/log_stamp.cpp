@@ -2,7 +2,7 @@
 // The date and time in front of a log line.
 #include "engine/real_ensemble/logs/log_stamp.h"
 
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <chrono>
 

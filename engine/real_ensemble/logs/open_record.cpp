@@ -2,7 +2,7 @@
 #include "engine/real_ensemble/logs/open_record.h"
 
 #include "engine/real_ensemble/logs/log_piece.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 namespace zab::real {
 

@@ -2,7 +2,7 @@
 // Makes the facts of one piece from its records.
 #include "engine/real_ensemble/logs/piece_writer.h"
 
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
 #include <utility>

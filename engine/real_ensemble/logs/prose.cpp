@@ -3,7 +3,7 @@
 #include "engine/real_ensemble/logs/prose.h"
 
 #include "engine/real_ensemble/logs/record_signs.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 namespace zab::real {
 

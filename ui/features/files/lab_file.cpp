@@ -3,7 +3,7 @@
 
 #include "engine/core/base/spelling.h"
 #include "engine/core/platform/error_text.h"
-#include "engine/real_ensemble/logs/legacy_text.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "engine/runs/document/document.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/incidents/summary.h"
 
-#include "engine/real_ensemble/logs/legacy_text.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "ui/words/incidents/summary_words.h"
 #include "ui/words/text/real_words.h"
 

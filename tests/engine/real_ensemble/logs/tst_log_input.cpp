@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Files, folders, gzip and encodings: what is read, what is skipped, and what is said about it.
 #include "engine/core/base/prng.h"
-#include "engine/real_ensemble/logs/line_stream.h"
+#include "engine/real_ensemble/logs/text/line_stream.h"
 #include "tests/engine/core/files/folder_fixture.h"
 #include "tests/engine/real_ensemble/logs/log_fixture.h"
 

@@ -3,7 +3,7 @@
 #include "engine/core/base/prng.h"
 #include "engine/real_ensemble/logs/log_line.h"
 #include "engine/real_ensemble/logs/log_piece.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <QTest>
 #include <charconv>

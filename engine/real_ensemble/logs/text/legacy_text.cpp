@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/real_ensemble/logs/legacy_text.h"
+#include "engine/real_ensemble/logs/text/legacy_text.h"
 
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
 #include "engine/core/platform/code_page.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <QString>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Turns bytes, in chunks of any size, into lines.
-#include "engine/real_ensemble/logs/line_stream.h"
+#include "engine/real_ensemble/logs/text/line_stream.h"
 
 #include "engine/core/base/utf8.h"
-#include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <zlib.h>
 #include <algorithm>
