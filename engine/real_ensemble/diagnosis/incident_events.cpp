@@ -222,6 +222,19 @@ void mergeInto(std::vector<IncidentEvent>& merged, const IncidentEvent& next) {
     merged.push_back(next);
 }
 
+bool isTimeoutOfPeer(const IncidentEvent& one) {
+    return one.what == IncidentEventKind::LeaderTimedOut || one.what == IncidentEventKind::TimedOutOnLeader;
+}
+
+/// Sessions that expire together are counted apart only if their server is the reason.
+void forgetServersOfOrdinaryExpiries(std::vector<IncidentEvent>& all, WallTime patience) {
+    // A search among all events would pass thousands of other expiries for each one.
+    std::vector<IncidentEvent> timeouts;
+    std::ranges::copy_if(all, std::back_inserter(timeouts), isTimeoutOfPeer);
+    for (IncidentEvent& one : all)
+        if (one.what == IncidentEventKind::Expired && !silenceOfServerAt(timeouts, one, patience)) one.peer = kNoServer;
+}
+
 }  // namespace
 
 IncidentEvent downEvent(MyId server, const Interval& down) {
@@ -234,11 +247,8 @@ IncidentEvent downEvent(MyId server, const Interval& down) {
 const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
                                        WallTime patience) {
     const WallTime lastHeard = expiry.at - expiry.number;
-    for (const IncidentEvent& one : incidentEventsBetween(all, lastHeard, lastHeard + patience + kSlackMs)) {
-        const bool isTimeout =
-            one.what == IncidentEventKind::LeaderTimedOut || one.what == IncidentEventKind::TimedOutOnLeader;
-        if (isTimeout && expiry.peer != kNoServer && involves(one, expiry.peer)) return &one;
-    }
+    for (const IncidentEvent& one : incidentEventsBetween(all, lastHeard, lastHeard + patience + kSlackMs))
+        if (isTimeoutOfPeer(one) && expiry.peer != kNoServer && involves(one, expiry.peer)) return &one;
     return nullptr;
 }
 
@@ -248,10 +258,7 @@ std::vector<IncidentEvent> incidentEventsOf(const Incident& incident) {
     addSymptoms(incident, all);
     for (const ServerHistory& server : incident.servers) addRoles(server, all);
     std::ranges::stable_sort(all, {}, &IncidentEvent::at);
-    // Sessions that expire together are counted apart only if their server is the reason.
-    for (IncidentEvent& one : all)
-        if (one.what == IncidentEventKind::Expired && !silenceOfServerAt(all, one, patienceOf(incident)))
-            one.peer = kNoServer;
+    forgetServersOfOrdinaryExpiries(all, patienceOf(incident));
     std::vector<IncidentEvent> merged;
     for (const IncidentEvent& one : all)
         if (!goesWithoutSaying(one, all)) mergeInto(merged, one);
