@@ -4860,6 +4860,14 @@
         <source>&apos;invite&apos; must come right before a line that a student can click or type: a crash, start, cut, partition or heal, or a client&apos;s basic request</source>
         <translation>“invite”后面必须紧跟一行学生能单击或输入的操作：崩溃、启动、切断、分区、恢复，或客户端的基本请求</translation>
     </message>
+    <message>
+        <source>%1 already uses port %2 on %3: servers on the same host need different ports</source>
+        <translation>%1 已经使用了 %3 上的端口 %2：同一主机上的服务器必须使用不同的端口</translation>
+    </message>
+    <message>
+        <source>this looks like YAML for Compose or Kubernetes, but ZabLab needs a zoo.cfg: copy the settings into one, each on its own line, such as server.1=zk1:2888:3888</source>
+        <translation>这看起来是 Compose 或 Kubernetes 的 YAML 文件，但 ZabLab 需要的是 zoo.cfg：请把设置复制到 zoo.cfg 中，每项一行，例如 server.1=zk1:2888:3888</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -10567,6 +10575,22 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The cited lines name its address: %1.</source>
         <translation>引用的日志行给出了它的地址：%1。</translation>
+    </message>
+    <message>
+        <source>%1 kept losing election connections that the other side had accepted. That points to a proxy in between, such as a sidecar or a port forwarder, or to a server that rejects these connections.</source>
+        <translation>%1 的选举连接一再被对方接受后又断开。这表明中间可能有代理（例如 sidecar 或端口转发），或者对方服务器拒绝了这些连接。</translation>
+    </message>
+    <message>
+        <source>ZabLab did not understand %1 of the %2 lines, so this summary may be wrong. If the lines were wrapped or changed when they were copied, use the original log files.</source>
+        <translation>输入共 %2 行，其中 %1 行 ZabLab 无法识别，因此这份摘要可能有误。如果这些行在复制时被折行或改动过，请改用原始日志文件。</translation>
+    </message>
+    <message>
+        <source>Much of the input was not understood</source>
+        <translation>输入中有大量内容无法识别</translation>
+    </message>
+    <message>
+        <source>%5 sessions on %2 expired.</source>
+        <translation>%2 上的 %5 个会话过期。</translation>
     </message>
 </context>
 <context>
