@@ -96,7 +96,8 @@ std::string ZooLine::bareValue() const {
 bool ZooLine::hasComment() const {
     const std::string bare = bareValue();
     const auto isInBare = [&bare](const char* sign) { return bare.find(sign) != std::string::npos; };
-    return value.find('#') != std::string::npos || isInBare("(") || isInBare(" //");
+    const bool hasNoteInBrackets = isInBare("(") && !isInBare("$(");
+    return value.find('#') != std::string::npos || hasNoteInBrackets || isInBare(" //");
 }
 
 ParseFailure ZooLine::remark(int column, Phrase what) const {

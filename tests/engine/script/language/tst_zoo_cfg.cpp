@@ -218,6 +218,7 @@ private slots:
             QVERIFY2(told.contains("would reject this file: a comment after a value"), qPrintable(told));
         }
         QVERIFY(cfgMeaning("tickTime=2000 or so").endsWith("'2000 or so' is not a valid value for tickTime"));
+        QVERIFY(cfgMeaning("tickTime=$(TICK)").endsWith("'$(TICK)' is not a valid value for tickTime"));
         // ZooKeeper reads this key as a system property, and so it starts all the same.
         const QString loose = cfgWarnings(std::string(kCfgHead) + "snapCount=5 (few)");
         QVERIFY2(loose.contains("uses snapCount=100000") && !loose.contains("reject"), qPrintable(loose));
