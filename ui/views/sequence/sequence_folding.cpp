@@ -72,8 +72,13 @@ SequenceColumns columnsAtDepth(const SequenceStory& story, SequenceDepth depth, 
 }
 
 bool areAlike(const SequenceColumn& a, const SequenceColumn& b) {
-    // Votes take other ways in each round. Otherwise, the same words for another client are no repeat.
-    return a.saysTheSameAs(b) && !a.isAction() && (a.role == SequenceColumn::Role::Vote || a.lanes() == b.lanes());
+    if (!a.saysTheSameAs(b) || a.isAction()) return false;
+    // The same words for another client are no repeat.
+    if (a.role != SequenceColumn::Role::Vote) return a.lanes() == b.lanes();
+    // Votes take other ways in each round, but it is another round only if some server adopts the vote again.
+    return std::ranges::any_of(a.arrows, [&b](const SequenceArrow& arrow) {
+        return findBy(b.arrows, arrow.to, &SequenceArrow::to) != nullptr;
+    });
 }
 
 /// How often the `period` columns from `first` on come again right after themselves.
