@@ -356,7 +356,8 @@ void drawSequenceScrolling(Canvas& canvas, const ViewInput& in, const SequencePa
 
 void drawSequenceNotes(Canvas& canvas, const ViewInput& in, const Roster& roster, const SequencePage& page) {
     QStringList notes;
-    const auto hidden = static_cast<int>(page.first);
+    const auto isStep = [](const SequenceColumn& column) { return column.kind != ColumnKind::Pause; };
+    const auto hidden = static_cast<int>(std::ranges::count_if(std::span(page.columns).first(page.first), isStep));
     if (hidden > 0) notes << ViewText::tr("%n earlier steps are not shown.", nullptr, hidden);
     if (page.depth == SequenceDepth::Brief) notes << ViewText::tr("Ordinary PROPOSALs, ACKs and COMMITs are left out.");
     else if (page.depth == SequenceDepth::Summary) notes << ViewText::tr("Ordinary messages are left out.");
