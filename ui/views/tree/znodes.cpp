@@ -17,7 +17,7 @@ struct ZnodeFacts {
     std::vector<const ServerView*> dissenters;
     bool hasFired = false;                ///< a notification about it is in flight
     const PendingWrite* write = nullptr;  ///< the next one
-    std::int64_t writes = 0;
+    QString laterWrites = {};
     QString warning = {};  ///< its value is not committed
 };
 
@@ -53,10 +53,22 @@ QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     return in.shows(Detail::Versions) ? ViewText::tr("version %1").arg(znode.version) : QString();
 }
 
+/// A view gets only a part of each long log and queue, so it cannot count a backlog that goes beyond them.
+QString laterWritesWord(const ViewInput& in, const ServerView& shown, std::ptrdiff_t known) {
+    if (known <= 0) return {};
+    const auto lacksEntries = [&shown](const ServerView* server) {
+        return server && !server->log.empty() && server->log.front().zxid.value > shown.lastProcessed.value + 1;
+    };
+    const auto lacksCalls = [](const ClientView& client) { return client.pendingSize > std::ssize(client.pending); };
+    const bool isPartial = lacksEntries(&shown) || lacksEntries(in.server(in.cluster.leader)) ||
+                           std::ranges::any_of(in.cluster.clients, lacksCalls);
+    return isPartial ? QStringLiteral(" +…") : QStringLiteral(" +%1").arg(known);
+}
+
 /// The longest first.
 QStringList pendingWriteWordings(const ZnodeFacts& facts) {
     const QString op = QString::fromStdString(facts.write->op), client = clientWord(facts.write->client);
-    const QString rest = facts.writes > 1 ? QStringLiteral(" +%1").arg(facts.writes - 1) : QString();
+    const QString& rest = facts.laterWrites;
     QStringList wordings;
     if (facts.write->client) wordings << ViewText::tr("pending: %1 by %2").arg(op, client) + rest;
     return wordings << ViewText::tr("pending: %1").arg(op) + rest << op + rest;
@@ -289,7 +301,7 @@ void drawZnodes(Canvas& canvas, const ViewInput& in, const ServerView& shown, co
             dissentersOn(in.cluster, shown, item.path),
             fired.contains(item.path),
             write == writes.end() ? nullptr : &*write,
-            std::ranges::count(write, writes.end(), item.path, &PendingWrite::path),
+            laterWritesWord(in, shown, std::ranges::count(write, writes.end(), item.path, &PendingWrite::path) - 1),
             !in.cluster.isReal() && isUncommitted(shown, item.path) ? uncommittedWords(shown) : QString()};
         drawZnode(canvas, in, shown.id, facts, layout, i);
     }
