@@ -11,6 +11,8 @@
 namespace zab {
 namespace {
 
+constexpr std::size_t kMostChartedFaults = 40;
+
 std::optional<ChartMarks::Fault> chartedFaultOf(const Event& e, const Trace& trace) {
     const double time = chartSeconds(e.time);
     if (e.kind == EventKind::ServerExited) return {{time, ChartText::tr("%1 exited").arg(actorText(e.actor, trace))}};
@@ -87,11 +89,12 @@ std::vector<ChartSample> samplesOfWholeRun(const ClusterView& cluster) {
 }  // namespace
 
 ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double from, double to) {
-    constexpr std::size_t kMostFaults = 40, kMostMoments = 4096;
+    constexpr std::size_t kMostMoments = 4096;
     ChartMarks marks{from, to};
     const auto& moments = trace.moments();
     const std::size_t end = moments.partitionPoint([&trace](const Event& e) { return e.id < trace.size(); });
-    for (std::size_t i = end; i > moments.first() && end - i < kMostMoments && marks.faults.size() < kMostFaults; --i) {
+    for (std::size_t i = end; i > moments.first() && end - i < kMostMoments && marks.faults.size() < kMostChartedFaults;
+         --i) {
         if (chartSeconds(moments[i - 1].time) < from) break;
         if (const auto fault = chartedFaultOf(moments[i - 1], trace)) marks.faults.push_back(*fault);
     }
@@ -137,8 +140,9 @@ std::vector<ChartLabel> chartLabelsOf(const ChartMarks& marks, double width,
         };
         QStringList texts;  // Lines that are close together share a label.
         for (; isOlderWithin(5 * gap); ++fault) texts.prepend(fault->text);
-        for (const QString& text :
-             {listText(texts), QStringLiteral("%1 +%2").arg(texts.back()).arg(texts.size() - 1)}) {
+        const bool mayLackSome = fault == marks.faults.end() && marks.faults.size() >= kMostChartedFaults;
+        const QString others = mayLackSome ? QStringLiteral("…") : QString::number(texts.size() - 1);
+        for (const QString& text : {listText(texts), QStringLiteral("%1 +%2").arg(texts.back(), others)}) {
             const double needed = widthOf(text);
             const ChartLabel before{text, x - gap - needed, needed}, after{text, x + gap, needed};
             if (isOlderWithin(needed + gap) ? place(after) || place(before) : place(before) || place(after)) break;
