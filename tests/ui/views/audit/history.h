@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The past: the arrows and marks of the sequence diagram, the chart, and the bands of the timeline.
+// The past: the arrows and marks of the sequence diagram, and the timeline.
 #pragma once
 
 #include "tests/ui/views/audit/picture.h"
@@ -111,28 +111,40 @@ inline void auditSequence(const Picture& p) {
     }
 }
 
-/// The chart is read along its own axis of time.
-inline void auditChart(const Picture& p) {
-    const Item* chart = findBy(p.all(""), QString("chart"), &Item::key);
-    if (!chart) return;
-    QPolygonF ticks;
-    for (const Shape& label : chart->shapes)
-        if (label.text.endsWith(" s") && label.rect.top() > chart->bounds.center().y() && label.text.count(' ') == 1)
-            ticks << QPointF(label.rect.center().x(), label.text.chopped(2).toDouble());
-    if (ticks.size() < 2 || !p.isRoomy) return;
-    const QLineF axis(ticks.first(), ticks.last());
-    for (const Shape& line : chart->shapes) {
-        const bool isFault = Picture::hasInk(line.stroke, Ink::Down);
-        if (line.points.size() != 2 || !(isFault || Picture::hasInk(line.stroke, Ink::Leading))) continue;
-        const double seconds = axis.pointAt((line.points[0].x() - axis.x1()) / axis.dx()).y();
-        const auto isThere = [&](const Event& e) {
-            return std::abs(static_cast<double>(e.time.us) / 1e6 - seconds) < 0.05 &&
-                   (p.trace.roleOf(e.id) == CommandRole::Repair) != isFault;
+/// The ruler counts events, so its ticks tell where each event belongs.
+inline void auditTimelineEvents(const Picture& p, const std::map<ActorId, const Item*>& names) {
+    Axis ruler;
+    for (const Item& item : p.all(""))
+        if (!item.target && item.labels.size() > 1 && item.says(R"(^([\d,]+)$)"))
+            for (const Shape& label : item.shapes)
+                if (label.kind == ShapeKind::Label)
+                    ruler.ticks << QPointF(label.rect.left(), QString(label.text).remove(',').toDouble());
+    p.whole.reads<"the cursor has the present time">(
+        R"(^(\d+)\.(\d{6}) s$)",
+        spell(p.cluster.now.us / 1'000'000, spell(p.cluster.now.us % 1'000'000).rightJustified(6, '0')));
+    if (ruler.ticks.size() < 2) return;
+    const auto isOnLane = [&names](ActorId actor, QPointF point) {
+        return names.contains(actor) &&
+               std::abs(names.at(actor)->bounds.center().y() - point.y()) <= names.at(actor)->bounds.height() / 2;
+    };
+    for (const Item& item : p.all("")) {
+        const Event* e = item.target.event == kNoEvent ? nullptr : p.trace.find(item.target.event);
+        if (!e) continue;
+        const auto isOnTime = [&](QPointF point) {
+            return std::abs(ruler.valueAt(point.x()) - static_cast<double>(e->id + 1)) < 0.9;
         };
-        chart->holds<"the chart marks a fault in red and a repair in green, at its time">(
-            p.trace.newest({{EventKind::Command, EventKind::FaultInjected, EventKind::ServerExited}}, isThere) !=
-                nullptr,
-            isFault);
+        if (item.target.kind == HitKind::Packet && item.path.size() > 1 && e->kind == EventKind::PacketSent &&
+            names.contains(e->actor) && static_cast<double>(e->id) > ruler.ticks.first().y())
+            item.holds<"a packet's line starts where and when it was sent">(isOnLane(e->actor, item.path.first()) &&
+                                                                            isOnTime(item.path.first()));
+        if (item.target.kind != HitKind::Decision || item.target.sequence != 0) continue;
+        if (e->kind == EventKind::LeaderEstablished) {
+            item.reads<"a flag has its leader's epoch">(R"(^epoch (\d+))", fields::Established{*e}.epoch());
+            item.holds<"a flag stands at its event">(isOnTime(item.shapes.front().rect.topLeft()));
+        }
+        if (e->kind == EventKind::ServerCrashed)
+            item.holds<"a crash is marked where and when it happened">(isOnLane(e->actor, item.bounds.center()) &&
+                                                                       isOnTime(item.bounds.center()));
     }
 }
 
@@ -144,6 +156,7 @@ inline void auditTimeline(const Picture& p) {
         if (t.kind == HitKind::Server || t.kind == HitKind::Client)
             (t.event == kNoEvent ? names : bands)[t.server ? ActorId(t.server) : ActorId(t.client)] = &item;
     }
+    auditTimelineEvents(p, names);
     for (const auto& [actor, band] : bands) {
         const QString state = band->name.section(": ", 1).section(" · ", 0, 0);
         band->holds<"a band is beside the name of its lane">(

@@ -19,6 +19,16 @@ struct Arrow {
     bool isDashed = false;
 };
 
+/// Each tick is a place and the number that is written there.
+struct Axis {
+    QPolygonF ticks;
+
+    double valueAt(double place) const {
+        const QLineF line(ticks.first(), ticks.last());
+        return line.pointAt((place - line.x1()) / line.dx()).y();
+    }
+};
+
 /// Says how to get a picture again, and whether its run is staged.
 struct Origin {
     QString words;

@@ -70,6 +70,8 @@ inline void auditScore(const Picture& p) {
             if ((name.first >> (s.id.value - 1)) % 2 == 1) servers << spell(s.id);
         name.reads<"a score names the servers of its side">(R"(^(?:side of )?(S\d+(?: S\d+)*)$)", servers,
                                                             servers.size() > 1);
+        name.reads<"a large side counts its other servers">(R"(^(S\d+) \+(\d+))",
+                                                            spell(servers.value(0), servers.size() - 1));
     }
 }
 

@@ -113,6 +113,26 @@ inline std::vector<StagedRun> stagedRuns() {
              "partition S1 S2 | S3 S4 S5; run 4s; look; C6 at S5;"
              R"(C6 connect S5; C6 provide /s "shop6:80"; run 20s; look; run 150s; look; heal all; run 3s; look;)"},
         {"many servers", "servers 14\neureka", "start all; run 1s; C1 connect S1; C1 lookup /s; crash S9; look;"},
+        {"many consumers", "servers 15\neureka",
+         "start all; run 1s;" + times(12, "C% at S3; C% connect S3;") +
+             R"(C13 at S3; C13 connect S3; C13 provide /s "shop:80"; run 1s;)"
+             "partition S1 | S2 S3 S4 S5 S6 S7 S8 S9 S10 S11 S12 S13 S14 S15;" +
+             times(12, "C% lookup /s;") + "run 1s; look;"},
+        {"repeated reads", "servers 3", start + times(7, "C1 get /a; run 20ms;") + "look;"},
+        {"repeated elections", "servers 3", "start S2 S3; fill S2 dataDir; run 100s; look;"},
+        {"repeated joins", "servers 3", "start all; run 1s; fill S1; force timeout S3; run 500ms; look;"},
+        {"second attempt", "servers 3",
+         "start all; run until S3 LEADING; crash S3; run 100ms; run until S1 LOOKING; look; run 50ms; look;"},
+        {"many actions", "servers 3", times(90, "link S1-S2 latency 1%0ms; run 2s;") + "look;"},
+        {"faults at once", "servers 3",
+         start + times(20, "link S1-S2 latency 1%0ms;") + "look;" + times(25, "link S1-S3 latency 1%0ms;") +
+             "cut S1-S2; crash S1; look;"},
+        {"slow votes", "servers 7",
+         times(6, "link S% latency 9s;") + times(6, "link S%-S7 latency %00ms;") +
+             "start all; run 700ms; look; run 1s; look;"},
+        {"one busy znode", "servers 3",
+         start + "fsync all 5s;" + times(4, R"(C2 set /a "v%" async;)") + "run 100ms; look;" +
+             times(80, R"(C2 set /a "w%" async;)") + "look; run 100ms; look;"},
         {"disabled rules", "servers 3" + withoutRules, "look;"},
     };
 }

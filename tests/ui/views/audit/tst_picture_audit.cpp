@@ -2,17 +2,21 @@
 // Compares what the views draw with the simulator's state. Each claim is a row, which fails if a picture breaks it, or
 // if no staged run has a telling case for it. With ZAB_PICTURES=FOLDER, the first picture of each failure is saved.
 #include "tests/ui/views/audit/acks.h"
+#include "tests/ui/views/audit/branches.h"
 #include "tests/ui/views/audit/buttons.h"
+#include "tests/ui/views/audit/chart.h"
 #include "tests/ui/views/audit/clients.h"
 #include "tests/ui/views/audit/history.h"
 #include "tests/ui/views/audit/logs.h"
 #include "tests/ui/views/audit/network.h"
+#include "tests/ui/views/audit/omissions.h"
 #include "tests/ui/views/audit/recipes.h"
 #include "tests/ui/views/audit/registries.h"
 #include "tests/ui/views/audit/runs.h"
 #include "tests/ui/views/audit/votes.h"
 #include "tests/ui/views/expected_packets.h"
 #include "tests/ui/views/view_fixture.h"
+#include "ui/views/comparison/comparison_scene.h"
 #include "ui/views/timeline/timeline_scene.h"
 
 using namespace zab;
@@ -24,7 +28,7 @@ class TestPictureAudit : public ViewFixture {
     struct Place {
         QSize size;
         ShownDetails details = {};
-        bool isInspected = false;  ///< Pings are shown, each vote is a step, and the root shows all its children.
+        bool isInspected = false;  ///< Pings and single votes are shown, and the views are unfolded or scrolled.
     };
     std::vector<Place> m_places;
     QString m_refused;
@@ -49,6 +53,12 @@ class TestPictureAudit : public ViewFixture {
         if (p.view == All) auditChart(p);
         if (p.view == Cap) auditRegistries(p);
         if (p.view == Sequence) auditSequence(p);
+        if (p.view == Sequence) auditRepeats(p);
+        if (p.view == Sequence) auditEarlierSteps(p);
+        if (p.view == Cap) auditHiddenCapClients(p);
+        if (p.view == Overview) auditOverviewOmissions(p);
+        if (p.view == Tree) auditFurtherWrites(p);
+        if (p.view == Election) auditElectionStrip(p);
     }
 
     static StageScene endOfTimeline(const tests::Moment& moment) {
@@ -64,6 +74,16 @@ class TestPictureAudit : public ViewFixture {
         return timelineScene(line, options, pictures::Picture::theme());
     }
 
+    static StageScene axisOfBranch(const tests::Moment& moment, std::size_t side) {
+        ComparisonTracks tracks;
+        ComparisonTracks::Side& branch = tracks.sides.at(side);
+        branch.track.read(moment.trace, 0);
+        branch.now = branch.end = moment.cluster.now;
+        StageScene scene;
+        scene.things = comparisonAxisScene(tracks, {tracks, 4000, 14}, pictures::Picture::theme(), 14);
+        return scene;
+    }
+
     static void saveIfFailed(ViewKind view, const tests::Moment& moment, QSize size, const QString& name) {
         const auto isOfIt = [&name](const auto& claim) { return claim.second.firstFailure.contains(name); };
         if (!qEnvironmentVariableIsSet("ZAB_PICTURES") || std::ranges::none_of(pictures::records(), isOfIt)) return;
@@ -75,7 +95,7 @@ class TestPictureAudit : public ViewFixture {
     /// A staged run has the seed 0, and is drawn in every place. A random run gets the largest place and one other.
     void look(const Lab& lab, const QString& run, std::uint64_t seed) const {
         tests::Moment moment = tests::momentOf(lab, QString("%1-step%2").arg(run).arg(lab.step()));
-        moment.options.paths = {"/a"};
+
         moment.options.words = false;
         ClientStories stories;
         stories.take(moment.trace, 0, moment.trace.size());
@@ -93,8 +113,15 @@ class TestPictureAudit : public ViewFixture {
             moment.options.toggled.clear();
             if (place.isInspected) moment.options.toggled.insert("tree all /");
             moment.options.opened.assign(i % 2 == 0 ? 1 : 0, ClientId{2});
-            due.options = moment.options;
+            if (place.isInspected)
+                moment.options.toggled.insert(moment.cluster.now > sec(20) ? kWholeRunToggle : kLatencyToggle);
+            moment.options.sequenceStart.reset();
+            if (place.isInspected) moment.options.sequenceStart = moment.trace.size() / 2;
             for (const ViewKind view : kAllViews) {
+                moment.options.paths = {"/a"};
+                if (view == ViewKind::Overview && i > 0 && place.details.isEverything())
+                    moment.options.paths = {"/a", "/b", "/e"};
+                due.options = moment.options;
                 // These two views have no plain form.
                 if (!place.details.isEverything() && (view == ViewKind::All || view == ViewKind::Sequence)) continue;
                 const bool isBlank = (view == ViewKind::Cap && !due.cluster.cap.any) ||
@@ -109,6 +136,10 @@ class TestPictureAudit : public ViewFixture {
                 saveIfFailed(view, moment, place.size, name);
             }
         }
+        const auto side = static_cast<std::size_t>(lab.step() % 2);
+        pictures::auditBranch(
+            {lab, due, ViewKind::Sequence, axisOfBranch(moment, side), {moment.name + "-branch" + repeat, seed == 0}},
+            side);
         pictures::auditTimeline(
             {lab, due, ViewKind::Sequence, endOfTimeline(moment), {moment.name + "-timeline" + repeat, seed == 0}});
     }

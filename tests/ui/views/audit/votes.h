@@ -202,4 +202,43 @@ inline void auditVotes(const Picture& p) {
     auditJoining(p);
 }
 
+inline void auditElectionStrip(const Picture& p) {
+    const ElectionProgress& progress = p.cluster.subject.election;
+    if (p.all("election stage").empty() || !p.hasPlainQuorums()) return;
+    bool isAnyUp = false, isLed = false, isWaiting = false;
+    for (const ServerView& s : p.cluster.servers) {
+        if (s.life != ServerLife::Up) continue;
+        isAnyUp = true;
+        isLed = isLed || (leads(s) && s.serving);
+        isWaiting = isWaiting || s.finalizing;
+    }
+    const QStringList names{"Notice", "Vote", "Compare", "Quorum", "Wait", "New epoch", "Synchronize", "Serve"};
+    qsizetype current = progress.stage && isAnyUp ? static_cast<qsizetype>(*progress.stage) : -1;
+    if (names.value(current) == "Serve" && !isLed) current = -1;
+    const bool hasQuorum = names.value(current) == "Quorum" && isWaiting && !progress.isJoin;
+    if (hasQuorum) ++current;
+    const bool isStalled = progress.isStalled && current >= 0 && !hasQuorum;
+    double right = 0;
+    for (const Item& pill : p.all("election stage")) {
+        const QString& name = names.at(pill.first);
+        const QColor& fill = pill.shapes.front().fill;
+        const bool isSkipped = current >= 0 && pill.first != current && progress.isJoin &&
+                               QStringList{"Compare", "Wait", "New epoch"}.contains(name);
+        const bool isPassed = pill.first < current && !isSkipped;
+        pill.holds<"the stages run from left to right">(std::exchange(right, pill.bounds.right()) < pill.bounds.left());
+        pill.reads<"a stage has its name">("(Notice|Vote|Compare|Quorum|Wait|New epoch|Synchronize|Serve)", name);
+        pill.reads<"a stage has its number">(R"(^(\d)(?:/8 |$))", pill.first + 1);
+        pill.reads<"the wait has its length">(R"(Wait (\d+) ms)", p.cluster.servers.front().finalizeWait.us / 1000);
+        pill.equal<"only the current stage is filled">(
+            Picture::hasInk(fill, Ink::Text) || Picture::hasInk(fill, Ink::Down), pill.first == current, hasQuorum);
+        pill.equal<"the stages that a newcomer skips are dashed">(pill.isDashed(), isSkipped, isSkipped);
+        pill.equal<"the stages that are over are gray">(Picture::hasInk(fill, Ink::Track), isPassed, isPassed);
+        if (pill.hasIcon("check")) pill.holds<"only a stage that is over has a check mark">(isPassed);
+        pill.reads<"only a later attempt votes again">(
+            "Vote (again|for self)", current >= 0 && progress.attempt > 1 ? "again" : "for self", progress.attempt > 1);
+        pill.reads<"only a stalled election has no quorum">("(No quorum|Quorum)",
+                                                            isStalled && !isPassed ? "No quorum" : "Quorum", isStalled);
+    }
+}
+
 }  // namespace zab::tests::pictures

@@ -155,7 +155,7 @@ inline void auditZnodesOutOfView(const Picture& p, const DataTree& tree) {
     const bool isBusy = !p.cluster.packets.empty() || std::ranges::any_of(p.cluster.clients, [](const ClientView& c) {
         return c.outstanding + c.watchCount > 0;
     });
-    if (p.options.toggled.empty() || !isFlat || isBusy || !tree.find("/a") ||
+    if (!p.options.toggled.contains("tree all /") || !isFlat || isBusy || !tree.find("/a") ||
         !std::ranges::all_of(p.cluster.servers, isAtRest))
         return;
     p.whole.reads<"the znodes out of view are counted">(R"(^(\d+) more znode)", rows - std::ssize(p.all("znode")));
