@@ -47,6 +47,9 @@ EnsemblePanel::EnsemblePanel(Shell& shell)
         if (!m_building && !m_shell.isShown("ensemble")) finish();
         if (m_isOpen) applyTheme();
     });
+    connect(&shell, &Shell::panelEntered, this, [this](const QWidget* panel) {
+        if (panel == this) begin();
+    });
     new EnsembleMembers(shell, [this](int EnsemblePlan::* number, bool mustBeNew) {
         const bool isNew = mustBeNew || m_isOpen || m_shell.mode.layout().home;
         if (isNew) beginWithOneMore(number);

@@ -168,6 +168,16 @@ private slots:
         QCOMPARE(view().leader, ServerId{3});
     }
 
+    void thePanelsActionOpensTheFormAndCancelBringsBackTheRun() {
+        const std::int64_t step = view().step;
+        trigger("show.ensemble");
+        click("servers7");
+        QCOMPARE(view().servers.size(), 7U);
+        clickText("Cancel (Esc)");
+        QVERIFY(!shell().isShown("ensemble") && view().servers.size() == 3);
+        QCOMPARE(view().step, step);
+    }
+
     void aRuleIsDisabledInANewEnsemble() {
         trigger("sandbox.rules");
         pick("Starting point", "a new ensemble of 7");
