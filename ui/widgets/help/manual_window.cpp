@@ -5,6 +5,7 @@
 #include "ui/drawing/theme/markdown_style.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/help/manual_pages.h"
+#include "ui/widgets/help/wheel_zoom.h"
 #include "ui/widgets/shell/system_keys.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -83,6 +84,7 @@ void ManualWindow::addKeys() {
     for (const int plus : {Qt::Key_Plus, Qt::Key_Equal})
         key(QKeySequence(Qt::CTRL | Qt::Key(plus)), [zoom] { zoom(2); });
     key(QKeySequence(Qt::CTRL | Qt::Key_Minus), [zoom] { zoom(-2); });
+    new WheelZoom(*m_page->viewport(), [zoom](int steps) { zoom(2 * steps); });
 }
 
 void ManualWindow::load() {
