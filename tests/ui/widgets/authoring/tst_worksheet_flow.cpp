@@ -83,6 +83,15 @@ private slots:
         QVERIFY(content("last.html").contains("Who?") && content("last-key.html").contains("Who?"));
     }
 
+    void aCanceledQuitLeavesTheWindowOpenAfterTheSave() {
+        part<WorksheetAction>().writeTo(m_dir.filePath("kept.html"));
+        QVERIFY(!m_window->close());
+        part<QMessageBox>().button(QMessageBox::Cancel)->click();
+        QTRY_VERIFY(message("done").contains("kept-key.html"));
+        rest();
+        QVERIFY(m_window->isVisible() && !QApplication::activeModalWidget());
+    }
+
     void aFailureIsASentence() {
         part<WorksheetAction>().writeTo(m_dir.filePath("no/folder.pdf"));
         QVERIFY(!m_window->close());

@@ -82,6 +82,20 @@ private slots:
         QVERIFY(detailsOf(0).endsWith(" · pinned"));
     }
 
+    /// The clicks go to the window, because the first one may change what lies under the pointer.
+    void aDoubleClickRenamesABranch() {
+        rows().scrollTo(child(0));
+        const QPoint at = rows().viewport()->mapTo(m_window.get(), rows().visualRect(child(0)).center());
+        QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, at);
+        rest();
+        QWidget* below = m_window->childAt(at);
+        QTest::mouseDClick(below, Qt::LeftButton, {}, below->mapFrom(m_window.get(), at));
+        QVERIFY2(QApplication::activeModalWidget(), below->metaObject()->className());
+        typeOver(*dialog().findChild<QLineEdit*>(), "Follower");
+        answerDialog("OK");
+        QCOMPARE(child(0).data().toString(), "B: Follower");
+    }
+
     void aPinnedBranchIsDeletedOnlyAfterAQuestion() {
         QCOMPARE(action("branch.pin").text(), "Pin this branch");
         trigger("branch.pin");
@@ -136,6 +150,41 @@ private slots:
             chooseIn("branches.vary", entry);
             QVERIFY2(progress().comparison && progress().branches.back().variation == variation, entry);
             chooseIn("branches.all", original);
+        }
+    }
+
+    void everyRuleAndFixComesBack() {
+        const auto variants = [this] { return progress().branches.back().script->scenario.ensemble.variants; };
+        for (const char* entry : {"Without fsync-before-ack", "With a release's bugs > 3.4.11"}) {
+            chooseIn("branches.vary", entry);
+            trigger("compare.onlyB");
+            QVERIFY(variants() != Variants());
+        }
+        chooseIn("branches.vary", "With every rule and fix");
+        QVERIFY(progress().comparison && variants() == Variants());
+    }
+
+    void aClickOnADifferenceSelectsItsServerOrClient() {
+        const auto selectable = [this] {
+            showView("differences");
+            auto* row = m_window->findChild<QLabel*>("differsNow");
+            std::vector<Selection> found;
+            select({});
+            for (int x = 1; x < row->width(); x += 20) {
+                QTest::mouseClick(row, Qt::LeftButton, {}, {x, row->height() / 2});
+                if (selection() != Selection() && std::ranges::count(found, selection()) == 0)
+                    found.push_back(selection());
+            }
+            return found;
+        };
+        for (const auto& [line, expected] :
+             {std::pair("freeze S2", Selection::ofServer({2})), {"C2 crash", Selection::ofClient({2})}}) {
+            trigger("branch.back");
+            shell().bench.client.ask(SeekToTime{sec(4)});
+            perform(line);
+            trigger("branch.compare");
+            QVERIFY2(selectable() == std::vector{expected}, line);
+            trigger("compare.onlyB");
         }
     }
 

@@ -71,7 +71,7 @@ private slots:
         trigger("home");
         perform("challenge.continue, power S3");
         QCOMPARE(shown("moves"), "Moves: 1");
-        QVERIFY(!hasWon());
+        QVERIFY(!hasWon() && !action("show.win").isEnabled());
         perform("play");
         QVERIFY(!button("write") && !button("client.plays") && action("write").isEnabled());
         QVERIFY(shown("goal").contains("You won"));
@@ -82,6 +82,9 @@ private slots:
         shell().hide(WinDrawer::kId);
         perform("challenge.why");
         QVERIFY(shell().isShown(WinDrawer::kId));
+        shell().hide(WinDrawer::kId);
+        trigger("show.win");
+        QVERIFY(part<WinDrawer>().isVisible() && explanation().contains("S3 crashed"));
         perform("home, challenge.continue");
         QCOMPARE(shell().documents.title(), "Stop all writes");
         QVERIFY(!shell().isShown(WinDrawer::kId));

@@ -3,6 +3,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/incidents/summary_panel.h"
 #include "ui/widgets/timeline/timeline_view.h"
+#include "ui/words/incidents/lesson_links.h"
 
 #include <QClipboard>
 #include <QMimeData>
@@ -40,6 +41,16 @@ class TestIncidentFlow : public WindowFixture {
         QTest::mouseClick(&stage(), Qt::LeftButton, {}, card->bounds.center().toPoint());
         rest();
     }
+    /// Scrolls to the first place where the summary says this, and clicks there.
+    void clickInSummary(const QString& text) {
+        auto* page = part<SummaryPanel>().findChild<QTextBrowser*>();
+        QTextCursor cursor = page->document()->find(text);
+        QVERIFY2(!cursor.isNull(), qPrintable(text));
+        cursor.setPosition(cursor.selectionStart() + 1);
+        page->setTextCursor(cursor);
+        QTest::mouseClick(page->viewport(), Qt::LeftButton, {}, page->cursorRect().center());
+        rest();
+    }
 
 private slots:
     void init() {
@@ -62,6 +73,43 @@ private slots:
         QVERIFY(message("busy").isEmpty());
         click("copySummary");
         QVERIFY(QGuiApplication::clipboard()->text().contains("zk2.log:"));
+    }
+
+    void theSummaryIsClosedAndOpenedAgain() {
+        QVERIFY(!action("show.summary").isEnabled());
+        openLogs();
+        const auto& panel = part<SummaryPanel>();
+        for (const bool isOpen : {false, true}) {
+            click("incident.summary");
+            QVERIFY(panel.isVisible() == isOpen && action("incident.summary").isChecked() == isOpen);
+        }
+        click("close", &panel);
+        QVERIFY(!panel.isVisible() && view().isReal());
+        trigger("show.summary");
+        QVERIFY(panel.isVisible() && textIn(panel).contains("zk2.log:"));
+    }
+
+    void closingASummaryThatStandsAloneLeavesTheIncident() {
+        QVERIFY(m_window->documents().openText("kazoo.exceptions.NoNodeError\n"));
+        QTRY_VERIFY(view().isReal());
+        rest();
+        click("close", &part<SummaryPanel>());
+        QVERIFY(!view().isReal() && stage().isVisible());
+    }
+
+    void aFindingUnfoldsAndFoldsAndLeadsToItsLesson() {
+        openLogs();
+        const auto& panel = part<SummaryPanel>();
+        const real::SummaryLine cause = panel.summary().causes().findings.at(0);
+        const QString folded = textIn(panel), start = cause.text.left(12);
+        clickInSummary(start);
+        QVERIFY(textIn(panel).contains("Lesson: "));
+        clickInSummary(start);
+        QCOMPARE(textIn(panel), folded);
+        clickInSummary(start);
+        clickInSummary("Lesson: ");
+        QVERIFY(!view().isReal());
+        QCOMPARE(shell().documents.name(), QFileInfo(real::lessonPath(cause.lesson)).fileName());
     }
 
     void severalFilesAreOneIncident() {

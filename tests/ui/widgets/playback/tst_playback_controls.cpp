@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Bookmarks, speeds, step sizes, the clock and the slider.
 #include "tests/ui/widgets/controls_fixture.h"
+#include "ui/widgets/classroom/presenter_strip.h"
+
+#include <set>
 
 using namespace zab;
 
@@ -105,10 +108,21 @@ private slots:
     }
 
     void theReadingPausesAreTurnedOnAndOff() {
+        dropWindow();
+        const std::string say = "say \"" + std::string(150, 'x') + "\"\nrun 1ms\n";
+        openThree("run 100ms\n" + say + say + say + say);
+        std::set<int> seen;
+        const QObject listener;
+        connect(&m_window->feed(), &TraceFeed::batchArrived, &listener, [&] { seen.insert(progress().beat); });
         for (const bool isOn : {true, false}) {
             trigger("speed.readingPauses");
             shell().refresh();
             QCOMPARE(action("speed.readingPauses").isChecked(), isOn);
+            goTo(1);
+            seen.clear();
+            trigger("run.play");
+            QCOMPARE(progress().beat, 4);
+            QCOMPARE(std::ranges::includes(seen, std::array{1, 2, 3}), isOn);
         }
     }
 
@@ -147,6 +161,23 @@ private slots:
             perform(lines);
             QCOMPARE(part<CaptionBar>().findChild<QLabel*>("clock")->text(), shown);
         }
+    }
+
+    void aClickRestartsEachLectureClock() {
+        const auto expectRestart = [](QAbstractButton* clock) {
+            QVERIFY(clock);
+            QTRY_VERIFY(clock->text() != "0:00 elapsed");
+            QTest::mouseClick(clock, Qt::LeftButton);
+            QCOMPARE(clock->text(), "0:00 elapsed");
+        };
+        useOwnSettings();
+        trigger("presenter");
+        part<PresenterStrip>().resize(2000, 400);  // A narrow strip hides its clock.
+        QTRY_VERIFY(button("clock"));
+        expectRestart(button("clock"));
+        trigger("present.inWindow");
+        trigger("present");
+        expectRestart(button("lectureClock"));
     }
 
     void theSlidersKeysGoFromCaptionToCaption() {

@@ -2,6 +2,7 @@
 // Each field of the form for a recipe, and each action of a recipe's clients, reaches the simulator.
 #include "tests/ui/widgets/controls_fixture.h"
 #include "ui/views/locks/locks_view.h"
+#include "ui/widgets/recipes/recipe_form.h"
 
 using namespace zab;
 
@@ -35,6 +36,15 @@ class TestRecipeControls : public ControlsFixture {
 private slots:
     void init() { openThree(); }
     void cleanup() { dropWindow(); }
+
+    void thePanelsActionOpensTheFormAndClosingItStartsNothing() {
+        const EventId first = trace().size();
+        trigger("show.new-recipe");
+        enter("Path", "/r");
+        click("close", &part<RecipeForm>());
+        QVERIFY(!shell().isShown("new-recipe") && !button("recipe.begin"));
+        QCOMPARE(commandsSince(first), QStringList());
+    }
 
     void aLockTakesEveryField() {
         begin(RecipeKind::Lock);

@@ -190,6 +190,32 @@ private slots:
             QVERIFY(QPointF::dotProduct(place() - from, direction) > 0);
         }
     }
+
+    void theKeysOfAServersMenuActOnThatServer() {
+        const auto pressInMenu = [this](int id, Qt::Key key) {
+            rightClick(stage(), pointOn(serverCard(id)));
+            QVERIFY(QApplication::activePopupWidget());
+            press(key);
+            QVERIFY(!qobject_cast<QMenu*>(QApplication::activePopupWidget()));
+        };
+        pressInMenu(3, Qt::Key_C);
+        expectCommand("C3 connect S3");
+        pressInMenu(2, Qt::Key_W);
+        press(Qt::Key_Return);
+        QVERIFY2(lastCommand().startsWith("C2 set /a"), qPrintable(lastCommand()));
+        showView("overview");
+        pressInMenu(1, Qt::Key_R);
+        press(Qt::Key_Return);
+        expectCommand("C1 get /a");
+    }
+
+    void aCanceledLatencyIsNotSet() {
+        const EventId first = trace().size();
+        chooseFromMenu(link(), "One-way latency > Other");
+        typeOver(*dialog().findChild<QDoubleSpinBox*>(), "7");
+        answerDialog("Cancel");
+        QCOMPARE(commandsSince(first), QStringList());
+    }
 };
 
 QTEST_MAIN(TestContextMenus)

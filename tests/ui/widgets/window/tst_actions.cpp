@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The actions of the menus File, View and Help, and a reminder to test each new action.
 #include "tests/ui/widgets/controls_fixture.h"
+#include "ui/widgets/files/export_dialog.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
 
 #include <QDirIterator>
+#include <QFileDialog>
+#include <QListWidget>
+#include <QScrollBar>
 #include <QTextBrowser>
 #include <QTreeWidget>
 
@@ -25,6 +29,24 @@ class TestActions : public ControlsFixture {
         }
         return all;
     }
+    QListWidget& kinds() const { return control<QListWidget>("What to export"); }
+    void clickKind(const QString& name) {
+        clickRow(kinds(), kinds().indexFromItem(kinds().findItems(name, Qt::MatchStartsWith).value(0)));
+    }
+    static void setField(const char* name, const QString& item) {
+        auto* box = dialog().findChild<QComboBox*>(name);
+        QVERIFY2(box && box->isVisible(), name);
+        QTest::keyClick(box, Qt::Key_Home);
+        for (int left = box->findText(item, Qt::MatchStartsWith); left > 0; --left) QTest::keyClick(box, Qt::Key_Down);
+        QVERIFY2(box->currentText().startsWith(item), qPrintable(item));
+    }
+    /// Answers the file dialog, and returns what is written.
+    QByteArray exported(const QString& name) {
+        QFile file(m_folder.filePath(name));
+        chooseFile(file.fileName());
+        const bool hasEnded = QTest::qWaitFor([this] { return action("file.export").isEnabled(); }, tests::kHangMs);
+        return hasEnded && file.open(QIODevice::ReadOnly) ? file.readAll() : message("export").toUtf8();
+    }
 
 private slots:
     void init() {
@@ -40,8 +62,8 @@ private slots:
     void everyActionIsNamedByATest() {
         // Other tests go through these families by number or by label.
         const QRegularExpression family(R"(^(lesson\.story-.+|(lesson\.|step\.size|question\.option)\d+)$)");
-        // Other actions open these panels, and only tests/desktop has two screens to swap.
-        const QStringList exempt{"show.new-recipe", "show.ensemble", "show.win", "show.summary", "presenter.swap"};
+        // Only tests/desktop has two screens to swap.
+        const QStringList exempt{"presenter.swap"};
         const QString sources = testSources();
         QStringList unnamed;
         for (const ActionSpec& spec : shell().actions.specs()) {
@@ -125,6 +147,90 @@ private slots:
         QVERIFY(!m_window->isVisible());
     }
 
+    void eachKindOfExportOffersItsOwnFields() {
+        using enum ExportDialog::Choice::Kind;
+        const std::tuple<const char*, ExportDialog::Choice::Kind, const char*, const char*> rows[] = {
+            {"Handout", Handout, "Pages to print", "Format Paper: PDF"},
+            {"The lecture", Lecture, "A single file", "Format: HTML"},
+            {"Image of the view", Stage, "The view exactly", "Format: SVG PNG PDF"},
+            {"Image of the Sequence", Sequence, "The current experiment", "Format: SVG PNG PDF"},
+            {"Image of the timeline", Timeline, "The visible range", "Format: SVG PNG PDF"},
+            {"Storyboard", Strip, "One captioned image", "Format From To: PDF SVG PNG"},
+            {"Video", Video, "A captioned animation", "Format From To: GIF"},
+            {"Packets", Messages, "The packets sent", "Format From To: Mermaid ShiViz"},
+            {"Narration", Narration, "The lecture's captions", "Format: Markdown"},
+            {"All lessons", Site, "A folder with", "Format: HTML"}};
+        trigger("file.export");
+        for (const auto& [name, kind, meaning, fields] : rows) {
+            clickKind(name);
+            QCOMPARE(part<ExportDialog>().choice().kind, kind);
+            QStringList labels = labelsOf(dialog()), formats;
+            QVERIFY2(labels.takeFirst().startsWith(meaning), name);
+            const auto* box = dialog().findChild<QComboBox*>("format");
+            for (int row = 0; row < box->count(); ++row) formats << box->itemText(row);
+            formats.removeOne("WebM");  // WebM is offered only where ffmpeg is installed.
+            QCOMPARE(labels.join(' ') + ": " + formats.join(' '), fields);
+        }
+    }
+
+    void anExportHasTheChosenFormatAndRange() {
+        dropWindow();
+        openPlayed(
+            "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /early\nrun 1s\nsay \"One.\"\n"
+            "C1 create /middle\nrun 1s\nsay \"Two.\"\nC1 create /late\nrun 1s\n");
+        shell().bench.client.ask(SeekToTime{msec(3500)});
+        press(Qt::Key_M);
+        const std::array<QString, 4> ranges[] = {{"Mermaid", "Step 1", "Bookmark 1", "/middle"},
+                                                 {"ShiViz", "Beginning", "Step 2", "/early/middle"},
+                                                 {"Mermaid", "Current position", "End", "/late"}};
+        for (const auto& [format, from, to, paths] : ranges) {
+            trigger("file.export");
+            clickKind("Packets");
+            setField("format", format);
+            setField("from", from);
+            setField("to", to);
+            answerDialog("Export…");
+            const QByteArray text = exported(from + (format == "Mermaid" ? ".mmd" : ".log"));
+            for (const char* path : {"/early", "/middle", "/late"})
+                QVERIFY2(text.contains(path) == paths.contains(path), text.constData());
+            QCOMPARE(text.contains("sequenceDiagram"), format == "Mermaid");
+        }
+    }
+
+    void aHandoutIsOnTheChosenPaper() {
+        click("write");
+        for (const auto& [paper, points] : {std::pair("Letter", "792"), {"A4", "842"}}) {
+            trigger("file.export");
+            clickKind("Handout");
+            setField("paper", paper);
+            answerDialog("Export…");
+            const QByteArray pdf = exported(QString(paper) + ".pdf");
+            QVERIFY2(pdf.mid(pdf.indexOf("/MediaBox"), 40).contains(points), paper);
+        }
+    }
+
+    void aDoubleClickOnAKindExportsIt() {
+        trigger("file.export");
+        clickKind("Image of the view");
+        QTest::mouseDClick(kinds().viewport(), Qt::LeftButton, {}, kinds().visualRect(kinds().currentIndex()).center());
+        rest();
+        QVERIFY(qobject_cast<QFileDialog*>(&dialog()));
+        QVERIFY(exported("view.svg").contains("<svg"));
+    }
+
+    void cancelClosesADialogAndChangesNothing() {
+        const auto opened = shell().bench.client.run();
+        for (const char* id :
+             {"file.export", "file.open", "file.saveAs", "worksheet", "sandbox.rules", "attach", "phones"}) {
+            trigger(id);
+            answerDialog("Cancel");
+            QVERIFY2(!QApplication::activeModalWidget() && action(id).isEnabled() && !action(id).isChecked(), id);
+            QVERIFY2(shell().bench.client.run() == opened && progress().branches.size() == 1, id);
+        }
+        QVERIFY(shell().documents.path().isEmpty());
+        QVERIFY(!action("attach.detach").isEnabled() && !action("phones.code").isEnabled());
+    }
+
     void theKeyTakesTheNewestOfferAndAButtonItsOwn() {
         QString taken;
         const auto offer = [&taken](const QString& name) {
@@ -189,6 +295,26 @@ private slots:
         QCOMPARE(letters(), normal);
         press(Qt::Key_Escape);
         QVERIFY(!manual.isVisible());
+    }
+
+    void theWheelZoomsTheManualOnlyWithCtrl() {
+        trigger("help.reference");
+        pick("Contents", "    2.4");
+        const QTextBrowser& page = part<ManualWindow>().page();
+        const auto letters = [&page] { return QFontInfo(page.document()->defaultFont()).pixelSize(); };
+        const auto turn = [&page](int angle, Qt::KeyboardModifiers with) {
+            QWheelEvent event({9, 9}, {9, 9}, {}, {0, angle}, Qt::NoButton, with, Qt::NoScrollPhase, false);
+            QApplication::sendEvent(page.viewport(), &event);
+        };
+        const int normal = letters();
+        turn(120, Qt::ControlModifier);
+        QVERIFY(letters() > normal);
+        QCOMPARE(part<ManualWindow>().section(), "2.4");
+        for (int i = 0; i < 4; ++i) turn(-30, Qt::ControlModifier);  // A touchpad sends parts of a notch.
+        QCOMPARE(letters(), normal);
+        const int scrolled = page.verticalScrollBar()->value();
+        turn(-120, {});
+        QVERIFY(letters() == normal && page.verticalScrollBar()->value() > scrolled);
     }
 
     void searchNamesEachServersStateAndAClickGoesThere() {
