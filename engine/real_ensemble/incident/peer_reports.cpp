@@ -19,8 +19,8 @@ struct Sign {
     bool isTimeout = false;
     const LogFact* vote = nullptr;  ///< set if the sign is a notification
     bool isHangUp = false;          ///< the server's host closed a connection, as it does when a process exits
-    MyId witness = kNoServer;
     bool mayBeRejection = false;
+    MyId witness = kNoServer;
 
     [[nodiscard]] bool isLoss() const { return role == Role::Down || role == Role::Unknown; }
 };
