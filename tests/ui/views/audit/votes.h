@@ -72,6 +72,22 @@ inline void auditBallotBox(const Picture& p, const Item& tally) {
     tally.reads<"a brief tally is out of all voters">(R"(/(\d+))", server.voters);
 }
 
+/// A rival that has lost before the deciding field has that number struck out. `rivals` has the best first.
+inline void auditStrikes(const Picture& p, const std::vector<std::tuple<Epoch, Zxid, ServerId>>& rivals, int deciding) {
+    for (const auto& rival : rivals) {
+        int losing = std::get<Zxid>(rival) == std::get<Zxid>(rivals[0]) ? 2 : 1;
+        if (std::get<Epoch>(rival) != std::get<Epoch>(rivals[0])) losing = 0;
+        const auto isStrike = [&](const Shape& shape) {
+            return shape.kind == ShapeKind::Polyline && p.isInRow(std::get<ServerId>(rival), shape.points.first());
+        };
+        for (const Item& column : p.all("field")) {
+            const bool isDue = losing < deciding && static_cast<int>(column.first) == losing;
+            column.equal<"only a number that has already lost is struck out">(
+                std::ranges::any_of(column.shapes, isStrike), isDue, isDue);
+        }
+    }
+}
+
 /// Votes are ordered by epoch, then by zxid, and then by myid.
 inline void auditCandidates(const Picture& p) {
     std::map<ServerId, std::array<QString, 3>> rows;
@@ -98,6 +114,7 @@ inline void auditCandidates(const Picture& p) {
     if (epoch != std::get<0>(rivals[1])) deciding = 0;
     for (const Item& column : p.all("field")) {
         if (!column.says("^(decides)$")) continue;
+        auditStrikes(p, rivals, deciding);
         column.equal<"the first field that differs decides">(column.first, deciding, deciding < 2);
         for (const Shape& box : std::span(column.shapes).subspan(1))
             if (box.kind == ShapeKind::Rect)

@@ -175,6 +175,9 @@ private slots:
         press(Qt::Key_1);
         QVERIFY(soon([&] { return poll().votes(1) == 2 && poll().total() == 3; }));
         QCOMPARE(tile(2).accessibleDescription(), "Votes: 0");  // nobody shall follow the phones of the others
+        PresenterVotes votes(poll());
+        votes.refresh(2);
+        QCOMPARE(labelsOf(votes), "Votes: 3 · phones: 2|1|1|2 ✓|2|3|0");
         for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Space}) press(key);  // away, and back to the question
         b.state();
         QVERIFY(b.vote(2) < 300 && soon([&] { return poll().votes(2) == 1; }));
@@ -270,10 +273,7 @@ private slots:
             press(key);
         PresenterVotes votes(poll());
         votes.refresh(5);
-        QStringList shown;
-        for (const QLabel* label : votes.findChildren<QLabel*>())
-            if (label->isVisibleTo(&votes)) shown << label->text();
-        QCOMPARE(shown.join('|'), "Votes: 12 · phones: 5|1|7|2 ✓|4|3|1");
+        QCOMPARE(labelsOf(votes), "Votes: 12 · phones: 5|1|7|2 ✓|4|3|1");
         QCOMPARE(votes.findChildren<QProgressBar*>().at(1)->text(), "33%");
     }
 
@@ -297,6 +297,13 @@ private slots:
     }
 
 private:
+    static QString labelsOf(const PresenterVotes& votes) {
+        QStringList shown;
+        for (const QLabel* label : votes.findChildren<QLabel*>())
+            if (label->isVisibleTo(&votes)) shown << label->text();
+        return shown.join('|');
+    }
+
     static bool soon(const std::function<bool()>& holds) { return QTest::qWaitFor(holds, 60000); }
     static QRect onScreen(const QWidget& widget) {
         QCoreApplication::sendPostedEvents();
