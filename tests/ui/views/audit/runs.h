@@ -42,12 +42,7 @@ inline QString play(Lab& lab, const std::string& lines, const Look& look) {
     return refused;
 }
 
-inline std::vector<StagedRun> stagedRuns() {
-    const std::string start =
-        R"(start all; run 1s; C1 connect S2; C2 connect S3; C3 connect S1; C1 create /a "x"; run 1s;)";
-    std::string withoutRules = "\nwithout";
-    for (int seal = 0; seal < static_cast<int>(Seal::Count_); ++seal)
-        withoutRules.append(" ").append(sealInfo(static_cast<Seal>(seal)).id);
+inline std::vector<StagedRun> runsOfServers(const std::string& start) {
     return {
         {"election", "servers 3", "start all; look 3 4; run until S3 LEADING; look; look 7 4;"},
         {"observer", "servers 5\nobservers S1",
@@ -84,6 +79,11 @@ inline std::vector<StagedRun> stagedRuns() {
          start + R"(fsync S1 5s; C1 set /a "y"; run 100ms; look; link S2-S3 latency 300ms;)" +
              times(8, "C2 create /m% async;") + "run 50ms; look; run 300ms; look;" + times(80, "C2 create /n% async;") +
              "run 50ms; look; run 20s; look;"},
+    };
+}
+
+inline std::vector<StagedRun> runsOfClients(const std::string& start) {
+    return {
         {"watches", "servers 3",
          start +
              R"(C1 set /a "y"; C1 create /e ephemeral; run 1s; C2 get /a watch; C3 get /a watch;)"
@@ -113,6 +113,15 @@ inline std::vector<StagedRun> stagedRuns() {
              R"(C4 provide /s "shop4:80"; C1 lookup /s every 2s; C5 lookup /s every 2s; run 8s; look; C3 crash;)"
              "partition S1 S2 | S3 S4 S5; run 4s; look; C6 at S5;"
              R"(C6 connect S5; C6 provide /s "shop6:80"; run 20s; look; run 150s; look; heal all; run 3s; look;)"},
+    };
+}
+
+/// These runs have more than a picture has room for.
+inline std::vector<StagedRun> crowdedRuns(const std::string& start) {
+    std::string withoutRules = "\nwithout";
+    for (int seal = 0; seal < static_cast<int>(Seal::Count_); ++seal)
+        withoutRules.append(" ").append(sealInfo(static_cast<Seal>(seal)).id);
+    return {
         {"many servers", "servers 14\neureka", "start all; run 1s; C1 connect S1; C1 lookup /s; crash S9; look;"},
         {"many consumers", "servers 15\neureka",
          "start all; run 1s;" + times(12, "C% at S3; C% connect S3;") +
@@ -136,6 +145,15 @@ inline std::vector<StagedRun> stagedRuns() {
              times(80, R"(C2 set /a "w%" async;)") + "look; run 100ms; look;"},
         {"disabled rules", "servers 3" + withoutRules, "look;"},
     };
+}
+
+inline std::vector<StagedRun> stagedRuns() {
+    const std::string start =
+        R"(start all; run 1s; C1 connect S2; C2 connect S3; C3 connect S1; C1 create /a "x"; run 1s;)";
+    std::vector<StagedRun> runs = runsOfServers(start);
+    std::ranges::copy(runsOfClients(start), std::back_inserter(runs));
+    std::ranges::copy(crowdedRuns(start), std::back_inserter(runs));
+    return runs;
 }
 
 /// Returns lines that make something too long for its view.
