@@ -59,7 +59,7 @@ endfunction()
 # `./lab test quick` leaves out these tests of the engine, which search through many runs or wait for real time.
 set(searches tst_explore tst_shrink tst_symmetry tst_scenarios tst_rules tst_chaos tst_simulation tst_persistent_map
     tst_museum tst_real_ensemble_posix tst_real_zkcli_posix tst_healthy_logs tst_recording tst_varied tst_fuzz
-    tst_quiz_leaders tst_quiz_writes tst_quiz_clients)
+    tst_random_quiz_1 tst_random_quiz_2 tst_random_quiz_3)
 
 # zab_tests(GLOB pattern... [EXCEPT regex] LINK lib... [RUNS program...] [SHARED name]). SHARED: they share a bundle of that name.
 function(zab_tests)

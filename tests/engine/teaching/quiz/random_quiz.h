@@ -10,23 +10,21 @@
 
 namespace zab::tests {
 
-/// Each subject has its own test program, because all of them together come close to the time limit with ZAB_ALL=1.
-enum class QuizSubject : std::uint8_t { Leaders, Writes, Clients };
-
+/// With ZAB_ALL=1, one program would come close to its time limit. So each of three takes a third of the seeds. They do
+/// not share out the kinds of questions, because the limits below are for the mix that a class gets.
 class RandomQuiz {
 public:
-    static void verifyThatNothingIsRefuted(QuizSubject subject) {
-        const std::vector<std::uint64_t> seeds = seedsToTry(15, 10000);
+    static void verifyThird(std::ptrdiff_t third) {
+        const std::vector<std::uint64_t> seeds = seedsOfThird(third);
         std::map<std::size_t, Tally> tallies;
         for (const std::uint64_t seed : seeds) {
             const QuizState state(seed);
-            for (std::size_t kind = 0; kind < kKinds.size(); ++kind)
-                if (kKinds.at(kind).subject == subject) judge(state.run(), seed, kind, tallies[kind]);
+            for (std::size_t kind = 0; kind < kKinds.size(); ++kind) judge(state.run(), seed, kind, tallies[kind]);
         }
         const bool reachesEveryKind = seeds.front() == 1 && seeds.back() >= 40;
         Tally sum;
         for (const auto& [kind, tally] : tallies) {
-            const char* name = kKinds.at(kind).name;
+            const char* name = kKinds.at(kind);
             qInfo("%-12s asked %d, unclear %d, chance %d, refuted %d, overturned %d", name, tally.asked, tally.unclear,
                   tally.chance, tally.refuted, tally.overturned);
             sum.asked += tally.asked;
@@ -47,23 +45,20 @@ private:
         int asked = 0, unclear = 0, chance = 0, refuted = 0, overturned = 0, firstIsRight = 0;
         double byChance = 0;  ///< The first option would be right this often if the order told nothing.
     };
-    struct Kind {
-        const char* name;
-        QuizSubject subject;
-    };
     static constexpr int kFurtherSeeds = 5;
     static constexpr std::array kKinds{
-        Kind{"election", QuizSubject::Leaders},  Kind{"openProposal", QuizSubject::Writes},
-        Kind{"staleRead", QuizSubject::Clients}, Kind{"start", QuizSubject::Leaders},
-        Kind{"write", QuizSubject::Writes},      Kind{"newcomer", QuizSubject::Leaders},
-        Kind{"sync", QuizSubject::Writes},       Kind{"lockHeir", QuizSubject::Clients},
-        Kind{"herd", QuizSubject::Clients},      Kind{"leaderCrash", QuizSubject::Leaders},
-        Kind{"ephemeral", QuizSubject::Clients}, Kind{"watch", QuizSubject::Clients},
-        Kind{"partition", QuizSubject::Leaders}, Kind{"slowDisks", QuizSubject::Writes},
-        Kind{"nextZxid", QuizSubject::Writes},   Kind{"readAfterCut", QuizSubject::Clients},
-        Kind{"crashes", QuizSubject::Leaders},   Kind{"applied", QuizSubject::Writes},
+        "election",  "openProposal", "staleRead", "start",        "write",     "newcomer",
+        "sync",      "lockHeir",     "herd",      "leaderCrash",  "ephemeral", "watch",
+        "partition", "slowDisks",    "nextZxid",  "readAfterCut", "crashes",   "applied",
     };
     static_assert(kKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
+
+    static std::vector<std::uint64_t> seedsOfThird(std::ptrdiff_t third) {
+        std::vector<std::uint64_t> all = seedsToTry(15, 10000);
+        const std::ptrdiff_t count = std::ssize(all);
+        if (count < 3) return all;
+        return {all.begin() + (count * (third - 1) / 3), all.begin() + (count * third / 3)};
+    }
 
     static void judge(const PlayedRun& run, std::uint64_t seed, std::size_t kind, Tally& tally) {
         using Outcome = QuizAttempt::Outcome;
@@ -84,7 +79,7 @@ private:
                 objection = "a further seed overturns it";
             }
         }
-        const char* name = kKinds.at(kind).name;
+        const char* name = kKinds.at(kind);
         if (!objection.isEmpty())
             qInfo("%s: %s. ZAB_SEED=%d ZAB_SHOW=1 %s", name, qPrintable(objection), static_cast<int>(seed),
                   QTest::currentAppName());
