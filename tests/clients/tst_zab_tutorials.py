@@ -171,9 +171,14 @@ class Services(Testing):
             ("watcher_without_reconnect", "on getData /config disconnect after reply", "its watch on /config is gone"),
             ("one_shot_watcher", None, "its watch on /config fires when ZabLab makes a change there"),
             ("one_shot_consumer", None, "its watch on /servers fires"),
-            ("spins", None, "repeats getChildren of /servers in a busy loop"),
             ("herd", None, "one change of /servers wakes a herd"),
         ])
+
+    def test_a_service_in_a_busy_loop_fails(self):
+        # The run ends as soon as the loop is found. A brief one could end first, if the machine is busy.
+        done = self.zab("test", *SERVICE, "--settle", "20s", *tutorial("spins"), code=2)
+        self.assertRegex("\n".join(sentences(done)), r"\AFails without any fault.*repeats getChildren of /servers in a busy loop.*\Z")
+        self.assertNotIn(" --service --setup setup.txt --settle ", done.stdout)
 
     def test_a_correct_service_passes_and_the_report_says_what_that_means(self):
         def check(name, fault, renewed):
