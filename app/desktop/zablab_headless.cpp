@@ -20,7 +20,6 @@
 #include <QDir>
 #include <QImageWriter>
 #include <QPixmap>
-#include <QTimer>
 
 #include <cstdio>
 
@@ -65,12 +64,7 @@ public:
     Headless(MainWindow& window, const QDir& folder) : m_window(window), m_folder(folder) {
         connect(&window.feed(), &TraceFeed::eventsAppended, this, [this](EventId first, EventId end) { tell(first, end); });
         connect(&window.feed(), &TraceFeed::noticed, this, [this](const Notice& notice) { onNotice(notice); });
-        connect(&window.feed(), &TraceFeed::batchArrived, this, [this] {
-            m_isFirstBatch = false;
-            m_settle.start(kSettleMs);
-        });
-        m_settle.setSingleShot(true);
-        connect(&m_settle, &QTimer::timeout, this, [this] { beatShown(); });
+        connect(&window.feed(), &TraceFeed::batchArrived, this, [this] { m_isFirstBatch = false; });
     }
 
 private:
@@ -92,7 +86,6 @@ private:
     }
 
     void beatShown() {
-        if (m_window.feed().waits()) return m_settle.start(kSettleMs);
         const QString file = m_folder.filePath(QStringLiteral("%1.png").arg(++m_pictures, 2, 10, QLatin1Char('0')));
         if (!saveScreenshot(m_window, file)) m_failed = true;
         const Trace& trace = m_window.feed().trace();
@@ -106,7 +99,7 @@ private:
 
     MainWindow& m_window;
     QDir m_folder;
-    QTimer m_settle;
+    SettleTimer m_settle{m_window.feed(), kSettleMs, [this] { beatShown(); }};
     int m_pictures = 0;
     bool m_isFirstBatch = true, m_ended = false, m_failed = false;
 };
@@ -168,12 +161,8 @@ int takePicture(MainWindow& window, const QString& file, const PictureOptions& o
     const int place = placeOfCaption(window.client().script(), std::to_string(options.beat)).value_or(options.beat);
     for (int beat = 0; beat < place; ++beat) window.client().nextBeat();
     goTo(window, options);
-    QTimer settle;
-    settle.setSingleShot(true);
     bool saved = false;
-    QObject::connect(&window.feed(), &TraceFeed::batchArrived, &settle, [&settle] { settle.start(2 * kSettleMs); });
-    QObject::connect(&settle, &QTimer::timeout, &settle, [&] {
-        if (window.feed().waits()) return settle.start(2 * kSettleMs);   // On a busy machine, the engine may take longer than the pause.
+    SettleTimer settle(window.feed(), 2 * kSettleMs, [&] {
         saved = saveScreenshot(window, file);
         QCoreApplication::exit(0);
     });

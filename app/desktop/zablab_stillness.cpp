@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/desktop/zablab_stillness.h"
 
+#include "ui/bridge/trace_feed.h"
 #include "ui/widgets/home/live_picture.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/window/main_window.h"
@@ -33,6 +34,21 @@ void holdStill(MainWindow& window) {
     keepTimedMessages(messages);
     QObject::connect(
         &messages, &Messages::changed, &messages, [&messages] { keepTimedMessages(messages); }, Qt::QueuedConnection);
+}
+
+SettleTimer::SettleTimer(const TraceFeed& feed, int quietMs, std::function<void()> onSettled) {
+    constexpr int kTicks = 20;
+    m_tick.setInterval(quietMs / kTicks);
+    QObject::connect(&feed, &TraceFeed::batchArrived, &m_tick, [this] {
+        m_quietTicks = 0;
+        m_tick.start();
+    });
+    QObject::connect(&m_tick, &QTimer::timeout, &m_tick, [this, &feed, onSettled = std::move(onSettled)] {
+        m_quietTicks = feed.waits() ? 0 : m_quietTicks + 1;
+        if (m_quietTicks < kTicks) return;
+        m_tick.stop();
+        onSettled();
+    });
 }
 
 }  // namespace zab

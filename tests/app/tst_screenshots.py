@@ -36,6 +36,10 @@ class Screenshots(Case):
     def test_the_ensemble_on_home_does_not_move(self):
         self.check()
 
+    def test_the_layout_is_finished_even_if_a_stall_outlasts_the_wait_for_it(self):
+        words = ["#lesson=copies&step=6"]
+        self.assertEqual(self.picture(words, 0.7), self.picture(words, 0))
+
     def test_everything_changes_only_a_lesson_that_leaves_details_out(self):
         for lesson, pictures in [("#lesson=5&step=1", 2), ("#lesson=3&step=1", 1)]:
             self.assertEqual(len({self.picture([lesson, *more], 0) for more in ([], ["--everything"])}), pictures)
