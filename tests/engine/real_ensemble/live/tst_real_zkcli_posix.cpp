@@ -50,6 +50,8 @@ private:
 QString withoutIdsAndTimes(QString text) {
     text.replace(QRegularExpression("0x[1-9a-f][0-9a-f]*"), "ID");
     text.replace(QRegularExpression("time = .*"), "time");
+    // ZabLab prints events as ZooKeeper 3.8 does. Debian 13 has 3.9, which adds their zxid.
+    text.replace(QRegularExpression(R"((WatchedEvent .*) zxid: -?\d+)"), "\\1");
     return text.split('\n', Qt::SkipEmptyParts).join('\n');
 }
 
