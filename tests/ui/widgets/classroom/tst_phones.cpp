@@ -172,11 +172,8 @@ private slots:
         std::vector<SocketPhone> phones(300, SocketPhone(room().url()));
         for (SocketPhone& phone : phones) QCOMPARE(phone.state().status, 200);
         std::vector<std::unique_ptr<QTcpSocket>> lines(phones.size());
-        for (std::size_t i = 0; i < phones.size(); ++i) lines[i] = phones[i].connection();
-        for (std::size_t i = 0; i < phones.size(); ++i) {  // all at once
-            lines[i]->write(phones[i].voteRequest(i < 170 ? 0 : 1 + int(i >= 270)));
-            lines[i]->flush();
-        }
+        for (std::size_t i = 0; i < phones.size(); ++i)
+            lines[i] = phones[i].send(phones[i].voteRequest(i < 170 ? 0 : 1 + int(i >= 270)));
         for (const auto& line : lines) QCOMPARE(SocketPhone::replyOn(*line).status, 200);
         SOON(m_counts == Counts({170, 100, 30}));
         QCOMPARE(room().phones(), 300);
@@ -267,6 +264,20 @@ private slots:
             slow->waitForDisconnected(20);
         }
         SOON(silent->state() == QAbstractSocket::UnconnectedState);
+    }
+
+    void threeHundredAreConnectedAtOnce() {
+        // The first connection is silent until the last one is open, which can take long on a busy machine.
+        const auto server = askingServer({.request = 1h, .whole = 1h});
+        SocketPhone phone(server->url());
+        QCOMPARE(phone.state().status, 200);
+        std::vector<std::unique_ptr<QTcpSocket>> lines(300);
+        for (auto& line : lines) line = phone.connection();
+        for (const auto& line : lines) {
+            line->write(phone.voteRequest(0));
+            line->flush();
+        }
+        for (const auto& line : lines) QCOMPARE(SocketPhone::replyOn(*line).status, 200);
     }
 
     void idleConnectionsLockNobodyOut() {
