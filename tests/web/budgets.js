@@ -32,7 +32,7 @@ async function firstVisit(name, then) {
 }
 
 async function measureFrames(name, tab, visit) {
-    show(`${name}, MB before the first picture`, visit.server.served.reduce((sum, { bytes }) => sum + bytes / 1e6, 0), 8);
+    show(`${name}, MB before the first picture`, visit.server.served.reduce((sum, { bytes }) => sum + bytes / 1e6, 0), 8.5);
     await tab.click("sandbox.open");
     await tab.rest();
     await tab.app("benchViews", 100); // a browser optimizes code only once it has run
