@@ -29,8 +29,9 @@ QStringList labFilesAt(const QString& path, QString& problem) {
     return files;
 }
 
-bool isRejection(const Phrase& warning) {
-    return warning.id == PhraseId::zooKeeperWouldRefuse || std::ranges::any_of(warning.parts, isRejection);
+bool stopsRealServer(const Phrase& warning) {
+    if (warning.id == PhraseId::zooKeeperWouldRefuse || warning.id == PhraseId::portIsShared) return true;
+    return std::ranges::any_of(warning.parts, stopsRealServer);
 }
 
 class FileChecker {
@@ -61,7 +62,7 @@ public:
                 << '\n';
         QStringList counts;
         for (const int count :
-             {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings + m_rejections})
+             {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings + m_fatalLines})
             counts << QString::number(count);
         counts << (m_chineseOf ? QString::number(m_sum.texts)
                                : QCoreApplication::translate("zab", "not checked (--one-language)"));
@@ -90,8 +91,8 @@ private:
         if (document->damage) return refuse(engineSentence(document->damage->phrase()));
         for (const SavedFuture& future : document->futures) {
             if (future.fileBranch != 0) continue;
-            m_rejections += static_cast<int>(
-                std::ranges::count_if(future.info.script->warnings, isRejection, &ScriptError::message));
+            m_fatalLines += static_cast<int>(
+                std::ranges::count_if(future.info.script->warnings, stopsRealServer, &ScriptError::message));
             const LessonCheck check =
                 checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf);
             tell(check);
@@ -140,8 +141,8 @@ private:
     ChineseOf m_chineseOf;
     LessonCheck m_sum;
     int m_files = 0, m_findings = 0;
-    /// ZooKeeper would reject these lines. ZabLab plays such a file, so they leave the exit code as it is.
-    int m_rejections = 0;
+    /// A real server would fail on these lines. ZabLab plays such a file, so they leave the exit code as it is.
+    int m_fatalLines = 0;
 };
 
 struct CheckWords {

@@ -54,6 +54,13 @@ private slots:
         QCOMPARE(called.code, 0);
     }
 
+    void twoServersOnOnePortAreAProblem() {
+        const Called called = check("server.1=b:1:2\n");
+        QVERIFY2(called.out.contains("Problems: 1."), qPrintable(called.out));
+        QCOMPARE(called.code, 0);
+        QVERIFY(check("server.1=b:3:4\n").out.contains("Problems: 0."));
+    }
+
     void anEmptyListIsNotCalledUnreachable() {
         const QString file = fileWith(
             m_folder, "servers 3\nstart all\nrun 1s\nC1 connect\nC1 create /s\nrun 1s\nC1 lookup /s\nrun 1s\n");
