@@ -7,8 +7,8 @@ namespace zab {
 
 BranchGateway::BranchGateway(GatewayOptions options, Branches& branches, std::function<void(const Command&)> execute,
                              const std::function<void()>& wake)
-    : Gateway(std::move(options),
-              {[&branches]() -> const World& { return branches.shown().lab.world(); }, std::move(execute), [] {}}),
+    : Gateway(std::move(options), {[&branches]() -> const World& { return branches.shown().lab.world(); },
+                                   std::move(execute), [] { return true; }}),
       m_branches(branches) {
     connect(this, &Gateway::arrived, this, [this, wake] {
         if (std::exchange(m_isWaking, true)) return;

@@ -119,7 +119,7 @@ Phrase Gateway::refusal(const Command& command) const {
 
 // The ports observe their servers often, because a committedLog holds only the newest transactions.
 void Gateway::settle() {
-    m_run.settle();
+    m_isRunBehind = !m_run.settle();
     for (Port& port : m_ports) port.observe(m_run.world().host(port.server), m_run.world().now());
 }
 
@@ -165,6 +165,8 @@ bool Gateway::read(ClientSocket& socket, bool mayExecute) {
                 if (socket.stream.isReset()) socket.close();
                 return socket.closes();
             }
+            // Replies that are still in the simulator take memory too, and kMostUnsent does not count them.
+            if (m_isRunBehind && socket.facts.queued >= kFramesToSettle) return false;
             if (socket.client) request(socket, *frame);
             else greet(socket, *frame);
         }

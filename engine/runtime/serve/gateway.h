@@ -32,7 +32,9 @@ public:
     struct Run {
         std::function<const World&()> world;
         std::function<void(const Command&)> execute;
-        std::function<void()> settle;  ///< This is called every few commands, so that the host can run what is due.
+        /// This is called every few commands, so that the host can run what is due. It returns false if the host ran
+        /// out of time before it had caught up.
+        std::function<bool()> settle;
     };
     Gateway(GatewayOptions options, Run run);
     ~Gateway() override;
@@ -97,6 +99,7 @@ private:
     GatewayOptions m_options;
     Run m_run;
     bool m_hasLeftTheirBranch = false;
+    bool m_isRunBehind = false;
     std::vector<Port> m_ports;
     std::map<const ClientSocket*, std::unique_ptr<ClientSocket>> m_sockets;
     std::vector<ClientSocket*> m_ofClient;  ///< Index 0 belongs to the first real client id.

@@ -38,7 +38,7 @@ Serving::Serving(ServingOptions options)
     : m_options(std::move(options)),
       m_gateway(m_options.gateway,
                 {[this]() -> const World& { return world(); },
-                 [this](const Command& c) { m_lab->execute(c), tellObserver(); }, [this] { settle(); }}) {
+                 [this](const Command& c) { m_lab->execute(c), tellObserver(); }, [this] { return settle(); }}) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
@@ -278,14 +278,15 @@ void Serving::catchUp() {
     m_lab->advanceTo(std::max(world().now(), playsScript() ? std::min(until, m_player->nextDue()) : until));
 }
 
-void Serving::settle() {
+bool Serving::settle() {
     for (const QDeadlineTimer turn(kLongestTurn); m_failure.empty() && !turn.hasExpired();) {
         if (step(world().now())) continue;
-        if (!skipsNext()) return;
+        if (!skipsNext()) return true;
         const SimTime due = m_lab->nextDue();
         m_ahead += std::max(due - wallTime(), SimTime());
         m_lab->advanceTo(due);
     }
+    return false;
 }
 
 bool Serving::step(SimTime limit) {

@@ -68,7 +68,8 @@ signals:
 private:
     void pump();
     void catchUp();
-    void settle();
+    /// Returns false if the turn ended before everything that is due had run.
+    bool settle();
     bool step(SimTime limit);
     bool playsScript() const { return m_player && !m_waitsForLeader; }
     bool skipsNext();
