@@ -143,27 +143,40 @@ private slots:
     void thePanelCountsConnectionsCopiesTheAddressAndStopsThePings() {
         shell().hide("gateway");
         action("show.gateway").trigger();
-        const auto says = [this](const char* words) {
-            return std::ranges::any_of(part<GatewayPanel>().findChildren<QLabel*>(), [words](const QLabel* label) {
-                return label->isVisible() && label->text().contains(words);
-            });
-        };
-        const auto use = [this](const char* text) {
-            for (QAbstractButton* one : part<GatewayPanel>().findChildren<QAbstractButton*>())
-                if (one->text() == text) one->click();
-        };
-        QTRY_VERIFY(says("Connections: 1."));
-        use("Copy");
+        QTRY_VERIFY(panelSays("Connections: 1."));
+        clickInPanel("Copy");
         QCOMPARE(QGuiApplication::clipboard()->text().toStdString(), progress().gateway.value().connectString);
         for (const bool answers : {false, true}) {
-            use("Reply to client pings");
+            clickInPanel("Reply to client pings");
             QTRY_COMPARE(progress().gateway.value().options.answersPings, answers);
-            QCOMPARE(says("their sessions can expire"), !answers);
-            QVERIFY(says("Connections: 1.") && !says("Anyone on your network"));
+            QCOMPARE(panelSays("their sessions can expire"), !answers);
+            QVERIFY(panelSays("Connections: 1.") && !panelSays("Anyone on your network"));
         }
     }
 
+    void otherComputersAreAllowedOnlyOnRequest() {
+        QVERIFY(listensOn("127.0.0.1"));
+        clickInPanel("Allow other computers");
+        QTRY_VERIFY(listensOn("0.0.0.0") && panelSays("Anyone on your network"));
+        QVERIFY(!part<GatewayPanel>().findChild<QLineEdit*>()->text().contains("0.0.0.0"));
+        clickInPanel("Allow other computers");
+        QTRY_VERIFY(listensOn("127.0.0.1") && !panelSays("Anyone on your network"));
+    }
+
 private:
+    bool listensOn(std::string_view address) {
+        const std::optional<GatewayState> gateway = progress().gateway;
+        return gateway && gateway->options.address == address;
+    }
+    bool panelSays(const char* words) {
+        return std::ranges::any_of(part<GatewayPanel>().findChildren<QLabel*>(), [words](const QLabel* label) {
+            return label->isVisible() && label->text().contains(words);
+        });
+    }
+    void clickInPanel(const char* text) {
+        for (QAbstractButton* one : part<GatewayPanel>().findChildren<QAbstractButton*>())
+            if (one->text() == text) one->click();
+    }
     void send(const std::string& body) { m_socket.write(QByteArray::fromStdString(juteOf(body))); }
     /// Four zeros if none comes.
     QByteArray frame() {
