@@ -141,7 +141,7 @@ private:
     ChineseOf m_chineseOf;
     LessonCheck m_sum;
     int m_files = 0, m_findings = 0;
-    /// A real server would fail on these lines. ZabLab plays such a file, so they leave the exit code as it is.
+    /// A real server can fail on these lines. ZabLab plays such a file, so they leave the exit code as it is.
     int m_fatalLines = 0;
 };
 
