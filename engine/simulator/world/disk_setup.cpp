@@ -30,7 +30,7 @@ SnapshotRef madeSnapshot(const std::vector<Zxid>& txns) {
 
 }  // namespace
 
-void setUpDisk(const DiskImage& image, Durable& disk) {
+void setUpDisk(const DiskImage& image, Durable& disk, MadeTxns& made) {
     if (image.brandNew) return;
     disk.acceptedEpoch = image.acceptedEpoch;
     disk.currentEpoch = image.currentEpoch;
@@ -40,10 +40,11 @@ void setUpDisk(const DiskImage& image, Durable& disk) {
     for (const std::vector<Zxid>& file : image.log) {
         LogFile log;
         for (const Zxid z : file) {
-            TxnRef txn = madeTxn(z);
+            TxnRef& txn = made[z.value];
+            if (!txn) txn = madeTxn(z);
             log.bytes += txn->payload->sizeBytes();
             if (image.damaged && *image.damaged == z) log.damaged = z;
-            log.records.push_back(std::move(txn));
+            log.records.push_back(txn);
         }
         log.torn = image.torn && &file == &image.log.back();
         if (!file.empty()) disk.log.addFile(std::move(log));

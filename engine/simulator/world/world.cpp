@@ -13,12 +13,13 @@ Host::Host(Server s) : server(std::move(s)) {}
 
 World::World(const Scenario& scenario) : m_config(std::make_shared<Scenario>(scenario)), m_random(scenario.seed) {
     const int n = config().serverCount();
+    MadeTxns made;
     for (int i = 1; i <= n; ++i) {
         Host h(Server(config(), ServerId{i}));
         h.dataLogDir = {scenario.disk.fsync, scenario.disk.jitter};
         const auto image = scenario.disks.find(i);
         if (const auto read = scenario.files.find(i); read != scenario.files.end()) h.server.editReplica().editDisk() = *read->second;
-        else if (image != scenario.disks.end()) setUpDisk(image->second, h.server.editReplica().editDisk());
+        else if (image != scenario.disks.end()) setUpDisk(image->second, h.server.editReplica().editDisk(), made);
         m_hosts.emplace_back(std::move(h));
     }
     for (int i = 0; i < n * n; ++i) {

@@ -20,7 +20,8 @@ Durable diskOf(const std::vector<std::pair<int, int>>& files, std::optional<Zxid
     }
     image.damaged = damaged;
     Durable disk;
-    setUpDisk(image, disk);
+    MadeTxns made;
+    setUpDisk(image, disk, made);
     return disk;
 }
 
