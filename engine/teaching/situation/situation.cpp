@@ -7,13 +7,16 @@
 
 #include <algorithm>
 #include <sstream>
+#include <utility>
 
 namespace zab {
 namespace {
 
-/// A Chinese input method turns the period into 。 and the digits into full-width ones.
+/// A Chinese input method turns the period into 。 and the digits into full-width ones. Papers write a zxid as
+/// a pair in brackets.
 std::optional<std::string> asPlainZxidText(std::string_view typed) {
     std::string plain;
+    bool isInPair = false;
     while (!typed.empty()) {
         const std::size_t length = utf8Length(typed);
         if (length == 0) return std::nullopt;
@@ -21,11 +24,20 @@ std::optional<std::string> asPlainZxidText(std::string_view typed) {
         typed.remove_prefix(length);
         char character = typedCharacter < 0x80 ? static_cast<char>(typedCharacter) : script::plainForm(typedCharacter);
         if (typedCharacter == U'。') character = '.';
+        const bool opens = character == '(' || character == '<' || typedCharacter == U'⟨' || typedCharacter == U'〈';
+        const bool closes = character == ')' || character == '>' || typedCharacter == U'⟩' || typedCharacter == U'〉';
+        if (opens || closes) {
+            if (std::exchange(isInPair, opens) == opens) return std::nullopt;
+            character = ' ';
+        } else if (isInPair && character == ' ') {
+            continue;
+        }
+        if (isInPair && character == ',') character = '.';
         if (typedCharacter == U'、' || character == ',' || character == ';') character = ' ';
         if (character == '\0') return std::nullopt;
         if (character != script::kUnseen) plain += character;
     }
-    return plain;
+    return isInPair ? std::nullopt : std::optional(plain);
 }
 
 }  // namespace

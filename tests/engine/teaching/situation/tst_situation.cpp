@@ -21,9 +21,12 @@ private slots:
         QVERIFY(parseZxidList(" 9 ") == List{Zxid{9}});
         QVERIFY(parseZxidList("0x200000009") == List{Zxid::make(2, 9)});
         QVERIFY(parseZxidList("５。２，６．２") == (List{Zxid::make(5, 2), Zxid::make(6, 2)}));
+        QVERIFY(parseZxidList("(5, 2), ⟨6,2⟩ （７，１）") ==
+                (List{Zxid::make(5, 2), Zxid::make(6, 2), Zxid::make(7, 1)}));
         QVERIFY(parseZxidList("") == List());
         QVERIFY(parseZxidList("99999999999999999999999")->front().counter() > Situation::kMostWritesOnDisk);
-        for (const char* bad : {"nine", "-1", "2.", "1.2.3", "0x", "\xff", "九"}) QVERIFY2(!parseZxidList(bad), bad);
+        for (const char* bad : {"nine", "-1", "2.", "1.2.3", "(1,2", "1)", "(1,2,3)", "0x", "\xff", "九"})
+            QVERIFY2(!parseZxidList(bad), bad);
     }
 
     void whatAFollowerLacksIsLostWithItsLeader() {
