@@ -233,6 +233,12 @@ private:
 
     Problem checkLimits() {
         const ServerId leader = m_state.leader;
+        // A blank leader has the number of another row, and that row is at fault.
+        for (const ServerId id : m_ids) {
+            const bool statesIt = !rowOf(id).log.empty() && (id == leader || (leader && rowOf(leader).log.empty()));
+            if (statesIt && serverOf(id).logged > Situation::kMostWritesOfLeader)
+                return beyondLimit(Kind::TooManyOfLeader, id, Situation::kMostWritesOfLeader);
+        }
         if (leader && serverOf(leader).logged > Situation::kMostWritesOfLeader)
             return beyondLimit(Kind::TooManyOfLeader, leader, Situation::kMostWritesOfLeader);
         for (const ServerId id : m_ids) {

@@ -83,10 +83,10 @@ private slots:
 
     void limitsNameTheirRow() {
         const std::tuple<const char*, Kind, int> cases[] = {
-            {"1 S|10001 S|1 S", Kind::TooManyOnDisk, 2},   {"1.6000 2.6000 S|S|1.6000 S", Kind::TooManyOnDisk, 1},
-            {"F|F|1001 L", Kind::TooManyOfLeader, 3},      {"500/1 F|500 F|500 L", Kind::TooManyUnapplied, 1},
-            {"0 F|0 F|21 L", Kind::TooManyBeforeFirst, 3}, {"S|6.2 5.2 S|S", Kind::EpochsOutOfOrder, 2},
-            {"S|S|2000000000.1 S", Kind::EpochTooLarge, 3}};
+            {"1 S|10001 S|1 S", Kind::TooManyOnDisk, 2},    {"1.6000 2.6000 S|S|1.6000 S", Kind::TooManyOnDisk, 1},
+            {"F|F|1001 L", Kind::TooManyOfLeader, 3},       {"500/1 F|500 F|500 L", Kind::TooManyUnapplied, 1},
+            {"0 F|0 F|21 L", Kind::TooManyBeforeFirst, 3},  {"S|6.2 5.2 S|S", Kind::EpochsOutOfOrder, 2},
+            {"S|S|2000000000.1 S", Kind::EpochTooLarge, 3}, {"5000 F|F|L", Kind::TooManyOfLeader, 1}};
         for (const auto& [rows, kind, server] : cases) {
             const auto outcome = startingStateOf(situationOf(rows));
             const auto* problem = std::get_if<SituationProblem>(&outcome);
