@@ -33953,6 +33953,14 @@ Screenshots: %1, saved in %2</source>
         <source>ZooKeeper prints %1 as %2.</source>
         <translation>ZooKeeper 把 %1 显示为 %2。</translation>
     </message>
+    <message>
+        <source>Why %1 won against %2 and %3: their numbers when they voted</source>
+        <translation>%1 为什么胜过 %2 和 %3：表中是它们投票时的数字</translation>
+    </message>
+    <message>
+        <source>not applied</source>
+        <translation>未应用</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

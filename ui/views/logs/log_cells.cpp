@@ -35,11 +35,19 @@ void drawEntryWrite(Canvas& canvas, const QRectF& line, const LogCell& entry) {
     else canvas.userText(line, shortPathWord(entry.path), type);
 }
 
-/// A committed entry needs no word: the commit point has it. Where only one line fits, a removal comes first.
-void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state, bool wasCopied,
-                    bool isPassedOver) {
+/// The commit point says that an entry is committed, but not what this server knows of that.
+QString remarkOnCommitted(const LogCell& entry, const LogRow& row, const ClusterView& cluster) {
+    if (row.wasCopied(entry.zxid)) return ViewText::tr("copied");
+    const bool lags = row.server->serving && !cluster.isReal() && entry.zxid > row.server->lastProcessed;
+    return lags ? ViewText::tr("not applied") : QString();
+}
+
+/// Where only one line fits, a removal comes first.
+void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state,
+                    const QString& ofCommitted, bool isPassedOver) {
     const bool isDoomed = state == EntryState::Doomed;
-    QRectF room = drawEntryZxid(canvas, cell, entry.zxid, state == EntryState::Committed && !wasCopied ? 1 : 2,
+    const bool hasWord = state != EntryState::Committed || !ofCommitted.isEmpty();
+    QRectF room = drawEntryZxid(canvas, cell, entry.zxid, hasWord ? 2 : 1,
                                 isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
     if (room.height() >= (isDoomed ? 2 : 1) * kEntryLine) {
         drawEntryWrite(canvas, lineOf(room, 0, kEntryLine), entry);
@@ -47,7 +55,7 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
     }
     if (room.height() < kEntryLine) return;
     if (isDoomed) canvas.box(room, canvas.solid(Ink::Down, Ink::OnDown), Edge::Thin, 0.25);
-    QString word = state == EntryState::Committed ? ViewText::tr("copied") : entryStateWord(state);
+    QString word = state == EntryState::Committed ? ofCommitted : entryStateWord(state);
     if (isPassedOver) word = ViewText::tr("never commits");
     canvas.text(room, {word, isDoomed ? ViewText::tr("remove") : QString(), {}},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
@@ -124,7 +132,7 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
         canvas.box(cell, toneOf(canvas, isSettled ? EntryState::Settled : state, entryInk(in, entry.zxid)),
                    Edge::Normal, 0.45);
         const bool isOpen = state == EntryState::NotCommitted || state == EntryState::OnDisk;
-        drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
+        drawEntryWords(canvas, cell, entry, state, remarkOnCommitted(entry, row, in.cluster),
                        isOpen && (entry.neverCommits || entry.zxid < in.cluster.committed));
     }
     const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned &&

@@ -68,6 +68,7 @@ private slots:
         typeColumn("applied", {"1", "1", "2"});
         create(3);
         QVERIFY(server(3).tree.find("/w2") && !server(1).tree.find("/w2") && !server(3).tree.find("/w3"));
+        QCOMPARE(picture().count("not applied"), 2);
         clickPower(3);
         QVERIFY(nextUntil([this] { return server(1).serving && view().leader == ServerId{2}; }));
         clickPower(3);
@@ -117,8 +118,8 @@ private slots:
             press(key);
         QVERIFY(!shell().isShown("ensemble"));
         QCOMPARE(lastZxids(), "1.7 1.6 1.5");
-        const QString picture = drawn({.kind = HitKind::LogCell, .server = ServerId{1}})->state;
-        QVERIFY2(picture.contains("on disk") && !picture.contains("not committed"), qPrintable(picture));
+        const QString entry = drawn({.kind = HitKind::LogCell, .server = ServerId{1}})->state;
+        QVERIFY2(entry.contains("on disk") && !entry.contains("not committed"), qPrintable(entry));
         QVERIFY(nextUntil([this] { return progress().shownResult != nullptr; }));
         QVERIFY2(caption().contains("S2 had the newest history: zxid 1.6 against S3's 1.5"), qPrintable(caption()));
         QCOMPARE(server(1).life, ServerLife::Down);
@@ -175,6 +176,13 @@ private:
         for (const QLabel* label : part<EnsemblePanel>().findChildren<QLabel*>("problem"))
             if (label->isVisible()) return label->text();
         return {};
+    }
+
+    QString picture() const {
+        QString texts;
+        for (const ShapeGroup& thing : stage().scene().things)
+            for (const Shape& shape : thing.shapes) texts += shape.text + '|';
+        return texts;
     }
 
     QString lastZxids() const {
