@@ -30899,6 +30899,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1&apos;s old session expired, so the %2 that it had created was deleted.</source>
         <translation>%1 的旧会话已过期，所以它当时创建的 %2 已被删除。</translation>
     </message>
+    <message>
+        <source>%2, and with a larger id than %1, which had the same history.</source>
+        <translation>%2；%1 的历史与它一样新，但 myid 更小。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

@@ -263,7 +263,8 @@ private:
     std::map<ServerId, Recovery> m_recoveries;
     std::map<ClientId, SessionId> m_displaced;
     std::map<ServerId, std::pair<ServerId, ClauseId>> m_rivals;  ///< each candidate's closest rival, and why it lost
-    std::optional<Clause> m_silence;                             ///< why the first follower gave up on the old leader
+    std::map<ServerId, ServerId> m_ties;  ///< the largest id that each candidate has beaten with the same history
+    std::optional<Clause> m_silence;      ///< why the first follower gave up on the old leader
 };
 
 /// After a fault or a repair has played out, each regular consumer makes one more lookup, which shows its effect.

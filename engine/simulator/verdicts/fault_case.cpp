@@ -111,11 +111,16 @@ void FaultCase::see(const Event& e, const CaseInput& h) {
 
 void FaultCase::seeVote(const Event& e) {
     const fields::VoteOrder order{e};
-    if (e.rule == RuleId::RoundBegins) m_rivals.erase(e.actor.server());
+    if (e.rule == RuleId::RoundBegins) {
+        m_rivals.erase(e.actor.server());
+        m_ties.erase(e.actor.server());
+    }
     if (e.rule == RuleId::LeaderReadTimeout && e.peer == ActorId(m_leader) && !m_silence)
         m_silence = clauseOf(HeardNothing, e.actor, e.peer, fields::Silence{e}.length());
     const bool isTie = e.rule == RuleId::VoteHigherIdWins;
     if (!isTie && e.rule != RuleId::VoteNewerZxidWins && e.rule != RuleId::VoteHigherEpochWins) return;
+    if (isTie && order.loser() != order.winner())
+        m_ties[order.winner()] = std::max(m_ties[order.winner()], order.loser());
     // A newer history decides only against a larger id, or if nobody ties.
     const auto weightOf = [&order](const auto& one) {
         return std::tuple(one.first > order.winner(), one.second == BecauseLargerId, one.first);
@@ -188,6 +193,10 @@ void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
     // The same epoch proves the same writes only if no disk and no rule has failed.
     const bool mayLackWrites = h.record.hasUnreliableDisk || h.world.config().variants != Variants();
     if (hasRival && mayLackWrites) won.tail.front().id = usualWordingOf(won.tail.front().id);
+    // A newer history explains only why a larger id has lost. It does not choose among those that have it.
+    const auto tie = m_ties.find(leader);
+    if (hasRival && won.tail.front().id == BecauseNewer && tie != m_ties.end() && h.up.has(tie->second))
+        won = continued(won, BecauseLargerId, tie->second);
     result.clauses.push_back(won);
     if (m_silence) result.clauses.push_back(*m_silence);
     if (m_lostCommit.value != 0) {

@@ -47,6 +47,11 @@ ElectionProgress progressOnStrip(const ViewInput& in) {
         shown.stage = ElectionStage::Wait;
         shown.isStalled = false;
     }
+    // An observer or a late voter joins the winner of an election whose every stage the class has just seen.
+    const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
+    const bool endsElection = term && term->id >= in.cluster.experiment.lastActions;
+    if (shown.stage == ElectionStage::Serve && endsElection && in.cluster.subject.verdict != kNoEvent)
+        shown.isJoin = false;
     return shown;
 }
 

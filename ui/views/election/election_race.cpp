@@ -89,24 +89,34 @@ QString remarkOnWinner(const ViewInput& in, ServerId winner, ServerId loser) {
         .arg(serverWord(winner, in.cluster.myIds), serverWord(loser, in.cluster.myIds));
 }
 
-/// Returns the winner's comparison with the rival that its result names: a larger id, or else a tie.
-const Event* comparisonWithRival(const ViewInput& in, const Event& established, EventId first) {
-    const auto weightOf = [](const Event& e) {
-        const fields::VoteOrder order{e};
-        return std::tuple(order.loser() > order.winner(), e.rule == RuleId::VoteHigherIdWins, order.loser());
-    };
+/// Returns the comparisons that the winner has won since its last round began.
+std::vector<const Event*> comparisonsWon(const ViewInput& in, const Event& established, EventId first) {
     constexpr std::array kRules{RuleId::VoteHigherEpochWins, RuleId::VoteNewerZxidWins, RuleId::VoteHigherIdWins};
     const ServerId winner = established.actor.server();
-    const Event* found = nullptr;
+    std::vector<const Event*> won;
     for (EventId id = established.id; id >= first; --id) {
         const Event& e = in.trace.at(id);
         if (e.rule == RuleId::RoundBegins && e.actor == established.actor) break;
         if (std::ranges::count(kRules, e.rule) == 0) continue;
-        const fields::VoteOrder order{e};
-        if (order.winner() == winner && order.loser() != winner && (!found || weightOf(e) > weightOf(*found)))
-            found = &e;
+        if (const fields::VoteOrder order{e}; order.winner() == winner && order.loser() != winner) won.push_back(&e);
     }
-    return found;
+    return won;
+}
+
+/// Returns the comparison with the rival that the result names: a larger id, or else a tie.
+const Event* comparisonWithRival(const std::vector<const Event*>& won) {
+    const auto weightOf = [](const Event* e) {
+        const fields::VoteOrder order{*e};
+        return std::tuple(order.loser() > order.winner(), e->rule == RuleId::VoteHigherIdWins, order.loser());
+    };
+    return won.empty() ? nullptr : std::ranges::max(won, {}, weightOf);
+}
+
+ServerId largestTiedId(const std::vector<const Event*>& won) {
+    ServerId tied;
+    for (const Event* e : won)
+        if (e->rule == RuleId::VoteHigherIdWins) tied = std::max(tied, fields::VoteOrder{*e}.loser());
+    return tied;
 }
 
 /// By the time of a result, all servers have the winner's history, so only their votes show that it was newer.
@@ -118,7 +128,8 @@ bool enterWinByHistory(ElectionRace& race, const ViewInput& in) {
         return false;
     const Event* previous = in.trace.lastMoment(EventKind::LeaderEstablished, term->id);
     const EventId first = std::max(in.oldestEvent(), previous ? previous->id : 0);
-    const Event* comparison = comparisonWithRival(in, *term, first);
+    const std::vector<const Event*> won = comparisonsWon(in, *term, first);
+    const Event* comparison = comparisonWithRival(won);
     if (!comparison || comparison->rule == RuleId::VoteHigherIdWins) return false;
 
     std::map<ServerId, std::optional<VoteView>> cast;
@@ -129,11 +140,21 @@ bool enterWinByHistory(ElectionRace& race, const ViewInput& in) {
     if (!winner || !loser || compareVotes(in.cluster, *winner, *loser).rule != comparison->rule) return false;
     for (auto& [server, candidacy] : race.candidates)
         if (candidacy.has) candidacy.has = cast[server];
-    const VoteField decides = comparison->rule == RuleId::VoteHigherEpochWins ? VoteField::Epoch : VoteField::Zxid;
-    enterRivals(race, in, {*winner, *loser}, decides);
-    markDecidingField(race, {*winner, *loser}, decides);
+    std::vector votes{*winner, *loser};
+    VoteField decides = comparison->rule == RuleId::VoteHigherEpochWins ? VoteField::Epoch : VoteField::Zxid;
     race.decision = comparison->id;
     race.remark = remarkOnWinner(in, order.winner(), order.loser());
+    // The newer history has put that rival out, and the id has decided among the rest.
+    const std::optional<VoteView> tied = cast[largestTiedId(won)];
+    if (tied && compareVotes(in.cluster, *winner, *tied).rule == RuleId::VoteHigherIdWins) {
+        votes.insert(votes.begin() + 1, *tied);
+        decides = VoteField::MyId;
+        race.remark = ViewText::tr("Why %1 won against %2 and %3: their numbers when they voted")
+                          .arg(serverWord(order.winner(), in.cluster.myIds), serverWord(tied->leader, in.cluster.myIds),
+                               serverWord(order.loser(), in.cluster.myIds));
+    }
+    enterRivals(race, in, votes, decides);
+    markDecidingField(race, votes, decides);
     return true;
 }
 

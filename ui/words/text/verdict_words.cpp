@@ -88,7 +88,7 @@ QString inMidSentence(QString sentence) {
 }
 
 QString filledClause(const Clause& clause, const MyIds& ids, const QString& quoted, std::size_t mostNamed,
-                     bool isTail = false) {
+                     const Clause* continues = nullptr) {
     ZAB_CHECK(isWellFormed(clause));
     const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
     QStringList names;
@@ -98,12 +98,14 @@ QString filledClause(const Clause& clause, const MyIds& ids, const QString& quot
     // Only a standalone server writes in epoch 0.
     if (clause.id == ClauseId::CommittedBy && std::get<Zxid>(clause.values.front()).epoch() == 0)
         form = QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed once %2 had it on disk.");
+    if (clause.id == ClauseId::BecauseLargerId && continues && continues->id == ClauseId::BecauseNewer)
+        form = QT_TRANSLATE_NOOP("Verdict", "%2, and with a larger id than %1, which had the same history.");
     const QString pattern = QCoreApplication::translate("Verdict", form);
-    const bool quotesInMiddle = isTail && !pattern.startsWith(u'%' + QString::number(names.size() + 1));
+    const bool quotesInMiddle = continues && !pattern.startsWith(u'%' + QString::number(names.size() + 1));
     QString sentence = sentenceWith(pattern, names << (quotesInMiddle ? inMidSentence(quoted) : quoted));
     // A tail quotes the sentence without its period, which is one character in every language.
     return clause.tail.empty() ? sentence
-                               : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed, true);
+                               : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed, &clause);
 }
 
 }  // namespace

@@ -249,6 +249,11 @@ protected:
                    }) != nullptr;
         };
         const auto named = [&tail] { return std::get<ActorId>(tail.values.back()); };
+        const auto isUnprovenTie = [&wonBy](const Clause& second) {
+            return second.id == BecauseLargerId &&
+                   !wonBy(RuleId::VoteHigherIdWins, std::get<ActorId>(second.values.back()));
+        };
+        if (std::ranges::any_of(tail.tail, isUnprovenTie)) return false;
         switch (tail.id) {
             case BecauseLargerId: return wonBy(RuleId::VoteHigherIdWins, named());
             case BecauseEpochBegun: return wonBy(RuleId::VoteNewerZxidWins, named());
