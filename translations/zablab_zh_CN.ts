@@ -37612,6 +37612,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>Clear %1 away</source>
         <translation>从视图中清除 %1</translation>
     </message>
+    <message>
+        <source>Your previous table</source>
+        <translation>上一次的表格</translation>
+    </message>
 </context>
 <context>
     <name>zab::EnsemblePanel</name>

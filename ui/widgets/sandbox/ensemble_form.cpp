@@ -25,12 +25,12 @@ QLabel* formHeading(const QString& words) {
 
 }  // namespace
 
-EnsembleForm::EnsembleForm(EnsemblePlan& plan)
+EnsembleForm::EnsembleForm(EnsemblePlan& plan, const std::optional<EnsemblePlan>& previous)
     : m_plan(plan), m_column(new QVBoxLayout(this)), m_table(new EnsembleTable(plan)) {
     m_column->setContentsMargins({});
     m_column->setSpacing(5);
     setPlan(plan);
-    addTitle();
+    addTitle(previous);
     addServers();
     addCounters();
     addBeginning();
@@ -95,13 +95,17 @@ void EnsembleForm::takePattern(DiskPattern pattern) {
     setPlan(withPattern(m_plan, pattern, m_odd));
 }
 
-void EnsembleForm::addTitle() {
+void EnsembleForm::addTitle(const std::optional<EnsemblePlan>& previous) {
     auto* title = new QLabel(tr("New ensemble"));
     title->setObjectName(QStringLiteral("title"));
     auto* examples = new QPushButton(tr("Start from an example…"));
     examples->setObjectName(QStringLiteral("examples"));
     examples->setToolTip(tr("Or press %1").arg('E'));
     auto* menu = new QMenu(examples);
+    if (previous) {
+        menu->addAction(tr("Your previous table"), this, [this, plan = *previous] { setPlan(plan); });
+        menu->addSeparator();
+    }
     for (const EnsembleExample& example : textbookExamples())
         menu->addAction(example.title, this, [this, example] {
             m_example = example;

@@ -19,8 +19,8 @@ class EnsembleForm : public QWidget {
     Q_OBJECT
 
 public:
-    /// The form edits `plan` in place. `plan` must outlive the form.
-    explicit EnsembleForm(EnsemblePlan& plan);
+    /// The form edits `plan` in place. `plan` must outlive the form. `previous` is offered among the examples.
+    EnsembleForm(EnsemblePlan& plan, const std::optional<EnsemblePlan>& previous);
 
     void setPlan(const EnsemblePlan& plan);
     /// Returns nullptr while the table has a problem.
@@ -42,7 +42,7 @@ signals:
 
 private:
     using Edit = std::function<void(EnsemblePlan&)>;
-    void addTitle();
+    void addTitle(const std::optional<EnsemblePlan>& previous);
     void addServers();
     void addCounters();
     QLayout* counter(const QString& name, const std::function<int()>& count,

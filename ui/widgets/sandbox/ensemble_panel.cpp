@@ -24,6 +24,7 @@ QString ensembleSheet(const Theme& theme) {
     return QStringLiteral(
                "QScrollArea, QScrollArea > QWidget, zab--EnsembleForm { background: transparent; }"
                "QLabel#heading { font-weight: 600; } QLabel#quorum { color: %6; } QLabel#problem { color: %5; }"
+               "QLabel#heading[isFaulty=true] { color: %5; } QLineEdit[isFaulty=true] { border-color: %5; }"
                "QLineEdit, QComboBox { padding: 2px 6px; } QLineEdit:disabled { background: transparent; }"
                "QPushButton { border: 1px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
                "QPushButton#use:enabled { background: %3; color: %4; font-weight: 600; } QPushButton#use, QPushButton#back { padding: 6px 0; }")
@@ -83,6 +84,7 @@ void EnsemblePanel::beginWithOneMore(int EnsemblePlan::* number) {
 
 void EnsemblePanel::begin() {
     if (m_isOpen) return;
+    if (m_plan != EnsemblePlan()) m_previous = m_plan;
     m_plan = {};
     m_built.reset();
     m_shell.mode.set(&WindowState::chosenView, {});  // The starting state knows which view shows it.
@@ -102,7 +104,7 @@ void EnsemblePanel::finish() {
 
 void EnsemblePanel::makeForm() {
     if (m_form) delete m_form->footer();
-    m_form = new EnsembleForm(m_plan);
+    m_form = new EnsembleForm(m_plan, m_previous);
     m_scroll->setWidget(m_form);
     column()->addWidget(m_form->footer());
     setAccessibleName(tr("New ensemble"));

@@ -44,7 +44,8 @@ private:
     QScrollArea* m_scroll;
     EnsembleForm* m_form = nullptr;
     EnsemblePlan m_plan;
-    std::optional<EnsemblePlan> m_built;  ///< what is on the stage
+    std::optional<EnsemblePlan> m_built;     ///< what is on the stage
+    std::optional<EnsemblePlan> m_previous;  ///< the table as it was last closed
     BranchInfo m_before;
     bool m_building = false, m_isOpen = false;
 };

@@ -4,11 +4,10 @@
 #include "ui/features/plans/situation_words.h"
 
 #include <QKeyEvent>
+#include <QStyle>
 
 namespace zab {
 namespace {
-
-constexpr int kTableColumns = 4;
 
 QString shownZxids(const std::vector<Zxid>& log) {
     QStringList words;
@@ -21,10 +20,22 @@ void showTyped(QLineEdit& cell, const QString& text) {
     if (cell.text() != text) cell.setText(text);
 }
 
+void markAsFaulty(QWidget& part, bool isFaulty) {
+    if (part.property("isFaulty").toBool() == isFaulty) return;
+    part.setProperty("isFaulty", isFaulty);
+    part.style()->unpolish(&part);
+    part.style()->polish(&part);
+}
+
 }  // namespace
 
-EnsembleTable::EnsembleTable(EnsemblePlan& plan) : m_plan(plan), m_grid(new QGridLayout(this)) {
-    m_grid->setContentsMargins({});
+EnsembleTable::EnsembleTable(EnsemblePlan& plan) : m_plan(plan), m_grid(new QGridLayout), m_problem(new QLabel) {
+    m_problem->setObjectName(QStringLiteral("problem"));
+    m_problem->setWordWrap(true);
+    auto* parts = new QVBoxLayout(this);
+    parts->setContentsMargins({});
+    parts->addLayout(m_grid);
+    parts->addWidget(m_problem);
     m_grid->setHorizontalSpacing(5);
     m_grid->setVerticalSpacing(3);
     const std::pair<QString, int> columns[] = {{tr("Last zxid"), 4}, {tr("Applied"), 3}, {tr("State"), 3}};
@@ -53,7 +64,7 @@ QLineEdit* EnsembleTable::addCell(ServerId server, QString EnsemblePlan::Row::* 
 void EnsembleTable::addRow(ServerId server) {
     const QString name = QString::fromStdString(toString(server));
     const Row row{new QLabel(name), addCell(server, &EnsemblePlan::Row::last, QStringLiteral("last")),
-                  addCell(server, &EnsemblePlan::Row::applied, QStringLiteral("applied")), new QComboBox, new QLabel};
+                  addCell(server, &EnsemblePlan::Row::applied, QStringLiteral("applied")), new QComboBox};
     row.name->setObjectName(QStringLiteral("heading"));
     row.last->setAccessibleName(tr("%1's last zxid").arg(name));
     row.last->setToolTip(tr("Type 9, 2.9 or 0x200000009. A list such as 5.2 6.2 gives the last write of each epoch."));
@@ -69,12 +80,8 @@ void EnsembleTable::addRow(ServerId server) {
         m_plan.setState(server, static_cast<Situation::State>(index));
         emit edited();
     });
-    row.problem->setObjectName(QStringLiteral("problem"));
-    row.problem->setWordWrap(true);
-    const int line = 2 * server.value - 1;
     for (int column = 0; QWidget * part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
-        m_grid->addWidget(part, line, column++);
-    m_grid->addWidget(row.problem, line + 1, 0, 1, kTableColumns);
+        m_grid->addWidget(part, server.value, column++);
     m_rows.push_back(row);
 }
 
@@ -110,14 +117,16 @@ bool EnsembleTable::namesNoEpoch() const {
 void EnsembleTable::refresh(const std::variant<StartingState, SituationProblem>& outcome) {
     while (std::ssize(m_rows) < m_plan.servers()) addRow(ServerId{static_cast<int>(m_rows.size()) + 1});
     const auto* problem = std::get_if<SituationProblem>(&outcome);
+    m_problem->setText(problem ? problemSentence(*problem, m_plan.voters, namesNoEpoch()) : QString());
+    m_problem->setVisible(problem != nullptr);
     for (ServerId id{1}; const Row& row : m_rows) {
         const bool exists = id.value <= m_plan.servers(), isAtFault = problem && problem->server == id;
         for (QWidget* part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
             part->setVisible(exists);
         if (exists) showRow(id, std::get_if<StartingState>(&outcome));
-        row.problem->setText(isAtFault ? problemSentence(*problem, m_plan.voters, namesNoEpoch()) : QString());
-        row.problem->setVisible(isAtFault);
-        row.last->setAccessibleDescription(row.problem->text());
+        row.last->setAccessibleDescription(isAtFault ? m_problem->text() : QString());
+        markAsFaulty(*row.name, isAtFault);
+        markAsFaulty(*row.last, isAtFault);
         ++id.value;
     }
 }

@@ -18,7 +18,7 @@ public:
     /// The table edits `plan` in place, so the plan must outlive it.
     explicit EnsembleTable(EnsemblePlan& plan);
 
-    /// Shows the plan. A blank cell shows what it stands for, and a problem appears below its row.
+    /// Shows the plan. A blank cell shows what it stands for, and a problem marks its row.
     void refresh(const std::variant<StartingState, SituationProblem>& outcome);
     void focusFirstCell();
     /// All zxids in the table are plain numbers.
@@ -39,7 +39,6 @@ private:
         QLabel* name;
         QLineEdit *last, *applied;
         QComboBox* state;
-        QLabel* problem;
     };
     void addRow(ServerId server);
     QLineEdit* addCell(ServerId server, QString EnsemblePlan::Row::* text, const QString& name);
@@ -47,6 +46,7 @@ private:
 
     EnsemblePlan& m_plan;
     QGridLayout* m_grid;
+    QLabel* m_problem;  ///< It is below the rows, so that no cell moves while the user types.
     std::vector<Row> m_rows;
 };
 

@@ -98,12 +98,48 @@ private slots:
     void aBadEntryKeepsTheTableAndThePicture() {
         typeColumn("last", {"９", "0x100000009", "1。9", "8", "9"});
         QCOMPARE(lastZxids(), "1.9 1.9 1.9 1.8 1.9");
+        const QPoint below = cell("last5").pos();
         typeColumn("applied", {"", "", "", "<b>x"});
+        QCOMPARE(cell("last5").pos(), below);
         QCOMPARE(problem(), "S4's last applied write must be one zxid, such as 9 or 2.9.");
         QCOMPARE(lastZxids(), "1.9 1.9 1.9 1.8 1.9");
         press(Qt::Key_Return);
         press(Qt::Key_Return);
         QVERIFY(shell().isShown("ensemble") && cell("last2").text() == "0x100000009");
+    }
+
+    void thePreviousTableComesBack() {
+        typeColumn("last", {"7", "8", "9"});
+        click("use");
+        trigger("sandbox.setUp");
+        QCOMPARE(cell("last1").text(), "");
+        click("examples");
+        chooseFromOpenMenu("Your previous table");
+        QCOMPARE(lastZxids(), "1.7 1.8 1.9 1.9 1.9");
+    }
+
+    void theZxidAndThenTheIdDecide() {
+        chooseState(3, State::Leads);
+        typeColumn("last", {"8", "8", "8", "7", "7"});
+        click("use");
+        clickPower(3);
+        clickPower(5);
+        QVERIFY(nextUntil([this] { return progress().shownResult && view().leader == ServerId{2}; }));
+        QVERIFY2(caption().contains("a newer history than S4's, and with a larger id than S1"), qPrintable(caption()));
+        trigger("show.election");
+        QVERIFY2(picture().contains("best tied") && !picture().contains("unused"), qPrintable(picture()));
+    }
+
+    void anObserverMakesTheElectionSkipNothing() {
+        click("servers3");
+        click("observers+");
+        typeColumn("last", {"12", "11", "12", "12"});
+        click("use");
+        clickPower(3);
+        QVERIFY(nextUntil([this] { return progress().shownResult && server(4).serving && view().leader.value == 1; }));
+        trigger("show.election");
+        QVERIFY(drawn({.kind = HitKind::ElectionStage}));
+        for (const ShapeGroup& thing : stage().scene().things) QVERIFY(!thing.state.contains("skips"));
     }
 
     void aNoteOnThePreviewAcceptsIt() {
