@@ -2,6 +2,7 @@
 #include "ui/widgets/branches/branch_actions.h"
 
 #include "engine/runs/document/sandbox.h"
+#include "engine/runs/playback/own_questions.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
@@ -284,7 +285,10 @@ std::vector<MenuEntry> BranchActions::entries(bool asB) {
     std::vector<MenuEntry> list;
     for (const BranchInfo& branch : progress.branches) {
         if (branch.id == BranchInfo::kLesson || (asB && branch.parent == BranchInfo::kNone)) continue;
-        list.push_back({QStringLiteral("%1 (%2)").arg(branchName(branch).left(80), branchOrigin(branch)),
+        // The ensembles of a lecture all have the same name, and differ in their questions.
+        const std::string question = branch.name.empty() ? questionOutlineOf(branch).first : std::string();
+        const QString name = question.empty() ? branchName(branch) : QString::fromStdString(question);
+        list.push_back({QStringLiteral("%1 (%2)").arg(name.left(80), branchOrigin(branch)),
                         [this, asB, id = branch.id] { asB ? showAsB(id) : showAlone(id); },
                         branch.id == subject() && asB == progress.comparison.has_value()});
     }
