@@ -5732,6 +5732,30 @@
         <source>%1 questions about ZooKeeper</source>
         <translation>关于 ZooKeeper 的 %1 个问题</translation>
     </message>
+    <message>
+        <source>empty</source>
+        <translation>空</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 %2 (off)</source>
+        <translation>%1 %2（已关机）</translation>
+    </message>
+    <message>
+        <source>%1 %2 (leader)</source>
+        <translation>%1 %2（leader）</translation>
+    </message>
+    <message>
+        <source>%1 %2 (observer)</source>
+        <translation>%1 %2（observer）</translation>
+    </message>
+    <message>
+        <source>Last zxids at the start: %1.</source>
+        <translation>开始时最后的 zxid：%1。</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>
@@ -37573,6 +37597,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>Start them one after another</source>
         <translation>逐台启动</translation>
     </message>
+    <message>
+        <source>Your previous table</source>
+        <translation>上一次的表格</translation>
+    </message>
 </context>
 <context>
     <name>zab::EnsembleMembers</name>
@@ -37611,10 +37639,6 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>Clear %1 away</source>
         <translation>从视图中清除 %1</translation>
-    </message>
-    <message>
-        <source>Your previous table</source>
-        <translation>上一次的表格</translation>
     </message>
 </context>
 <context>

@@ -49,6 +49,24 @@ inBrowsers((test) => {
         await tab.until((state) => state.caption === answer);
     });
 
+    test("the lecturer types a book's example", async (visit) => {
+        const tab = await visit.open();
+        await tab.click("sandbox.open");
+        await tab.rest();
+        await tab.hurry();
+        await tab.app("trigger", "sandbox.setUp");
+        await tab.click("servers3", "last1");
+        for (const zxid of ["123", "122", "0x10000007b"]) {
+            await tab.page.keyboard.type(zxid);
+            await tab.press("ArrowDown");
+        }
+        await tab.shows("Your 123 is 1.123 here");
+        await tab.click("use");
+        await tab.rest();
+        await tab.click(["power", 3], "run.play");
+        await tab.until((state) => state.caption.startsWith("S1 took over from S3, winning with a newer history"));
+    });
+
     test("the first five minutes", async (visit) => {
         const tab = await visit.open();
         assert.ok((await tab.state()).isHome);

@@ -26,6 +26,8 @@ QString closingSentenceOf(const Stop& stop) {
                                                                  : sentenceOf(still);
 }
 
+bool hasStartingState(const BranchInfo& branch) { return historyLengthOf(*branch.script) > 0; }
+
 bool isLesson(const Chapter& chapter) {
     return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson;
 }
@@ -105,7 +107,7 @@ std::vector<BranchInfo> branchesToTell(const Progress& progress) {
     std::erase_if(all, [&](const BranchInfo& b) {
         const bool isBlank = b.deeds.empty() && b.bookmarks.empty() && b.name.empty() && b.note.empty();
         return isBlank && b.id != BranchInfo::kLesson && b.id != progress.branch.id && b.leftAt == kNoEvent &&
-               historyLengthOf(*b.script) > 0;
+               hasStartingState(b);
     });
     const BranchInfo& lesson = all.front();
     const auto hasGivenIt = [&](const BranchInfo& b) {
@@ -143,6 +145,8 @@ Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) 
         chapter.stops.push_back(stopAt(panels[i], placeOf(panels[i - 1].still), exportedRun, true));
     const Batch& last = exportedRun.goTo(range.to);
     chapter.questions = ownQuestionsOf(last.trace, last.progress.start.step, last.progress.branch);
+    if (const RunPlace start = last.progress.start; !chapter.questions.empty() && hasStartingState(chapter.branch()))
+        chapter.startingState = exportedRun.goTo(start).view;
     const Stop& end = chapter.stops.back();
     if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() &&
         end.number == 0 && closingSentenceOf(end) == closingSentenceOf(chapter.stops.rbegin()[1]))

@@ -64,6 +64,22 @@ QStringList smallLinesOf(const Panel& panel) {
     return lines << privateNoteOf(panel);
 }
 
+/// The picture shows the answer, so the reader needs the example's numbers in words.
+QString startingStateLine(const ClusterView& start) {
+    QStringList servers;
+    for (const ServerView& server : start.servers) {
+        const QString name = actorText(server.id, start.myIds);
+        const QString zxid =
+            server.diskLast.counter() > 0 ? QString::fromStdString(toString(server.diskLast)) : ExportText::tr("empty");
+        QString form = ExportText::tr("%1 %2");
+        if (server.life == ServerLife::Down) form = ExportText::tr("%1 %2 (off)");
+        else if (server.id == start.leader) form = ExportText::tr("%1 %2 (leader)");
+        else if (server.observer) form = ExportText::tr("%1 %2 (observer)");
+        servers << form.arg(name, zxid);
+    }
+    return ExportText::tr("Last zxids at the start: %1.").arg(listText(servers));
+}
+
 }  // namespace
 
 bool precedesQuestions(const Stop& stop, const Chapter& chapter) {
@@ -87,6 +103,7 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
         const Panel* answer = answerAmong(owned[i], chapter.questions[i]);
         if (!answer) continue;
         QuestionSection section{QString::fromStdString(chapter.questions[i].text), answer};
+        if (sections.empty() && chapter.startingState) section.before << startingStateLine(*chapter.startingState);
         QStringList* lines = &section.before;
         for (const Panel* panel : owned[i]) {
             if (panel != answer) *lines << smallLinesOf(*panel);

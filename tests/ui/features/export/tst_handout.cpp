@@ -141,6 +141,16 @@ private slots:
         QCOMPARE(picturesOn(handoutOf(document)), 1);
     }
 
+    void anOwnExampleGivesItsNumbersAndAnAbandonedOneIsLeftOut() {
+        const QByteArray text = contentOf(ZAB_SOURCE_DIR "/tests/ui/features/export/own_example.lab");
+        const std::vector<Picture> pages = handoutOf(std::get<Document>(parseDocument(text.toStdString(), "a.lab")));
+        QCOMPARE(picturesOn(pages), 1);
+        const QString start =
+            "A question about ZooKeeper Question 1: S3 and S5 fail. Who leads? "
+            "Last zxids at the start: S1 1.8, S2 1.8, S3 1.8 (leader), S4 1.7, S5 1.7.";
+        QVERIFY2(withoutSpaces(textOn(pages)).startsWith(withoutSpaces(start)), qPrintable(textOn(pages)));
+    }
+
     void hasEveryResultOfARandomLecture_data() {
         QTest::addColumn<quint64>("seed");
         for (const std::uint64_t seed : seedsToTry(14, 200))
