@@ -26121,10 +26121,6 @@ Screenshots: %1, saved in %2</source>
         <translation>你输入的 %1 在这里是 %2：epoch %4 的第 %3 个写操作。</translation>
     </message>
     <message>
-        <source>With empty disks, %1 could not win epoch 1, so it leads epoch 2.</source>
-        <translation>磁盘全空时，%1 不可能赢得 epoch 1，所以它是 epoch 2 的 leader。</translation>
-    </message>
-    <message>
         <source>A stopped server has more than the leader, so %1 has just begun epoch %2.</source>
         <translation>有一台已停止的服务器比 leader 的数据更多，所以 %1 刚刚开始 epoch %2。</translation>
     </message>

@@ -42,7 +42,7 @@ class HistoryWriter {
 public:
     explicit HistoryWriter(const StartingState& state) : m_state(state) {}
 
-    std::string write(const std::string& moreSetup) {
+    std::string writeHistory(const std::string& moreSetup) {
         const std::vector<ServerId> observers = serversWith([this](ServerId id) { return id.value > m_state.voters; });
         m_lines = "servers " + std::to_string(m_state.servers.size()) + '\n' + moreSetup;
         if (!observers.empty()) add("observers" + namesOf(observers));
@@ -50,6 +50,9 @@ public:
             add("set globalOutstandingLimit " + std::to_string(Situation::kMostWritesOfLeader * kMaxServers));
         const std::vector<ServerId> electors = m_state.leader ? chooseElectors() : std::vector<ServerId>();
         for (const ServerId id : m_state.ids()) addDisk(id, std::ranges::count(electors, id) > 0);
+        // Among empty disks, a large id wins. An empty snapshot with a later name lets any server lead epoch 1.
+        if (m_state.epoch == 1 && m_state.leader && electors.back() != m_state.leader)
+            add("disk " + toString(m_state.leader) + " snapshot 0.1 ()");
         if (m_state.leader) {
             elect(electors);
             makeWrites();
@@ -57,6 +60,11 @@ public:
             for (ClientId client{1}; client.value <= m_state.clients; ++client.value)
                 add(toString(client) + " connect");
         }
+        return m_lines;
+    }
+
+    std::string write(const std::string& moreSetup) {
+        writeHistory(moreSetup);
         add(std::string("say \"") + kStartingStateCaption + '"');
         addStarts();
         return m_lines;
@@ -90,7 +98,7 @@ private:
         Epoch accepted = server.epoch;
         if (m_state.isInHistory(id)) accepted = std::max(m_state.epoch - 1, lastEpoch);
         Epoch current = accepted;
-        if (isElector && id > m_state.leader) {
+        if (isElector && id > m_state.leader && accepted > 0) {
             if (lastEpoch < current) --current;
             else if (log.back().counter() > 1) log.back() = log.back().previous();
             else log.pop_back();
@@ -210,6 +218,8 @@ private:
 };
 
 }  // namespace
+
+std::string historyLinesOf(const StartingState& state) { return HistoryWriter(state).writeHistory({}); }
 
 std::string scriptLinesOf(const StartingState& state, const std::string& moreSetup) {
     return HistoryWriter(state).write(moreSetup);

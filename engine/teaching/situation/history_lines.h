@@ -13,4 +13,7 @@ namespace zab {
 /// FIFO queue.
 std::string scriptLinesOf(const StartingState& state, const std::string& moreSetup = {});
 
+/// The same without the caption that ends the history, and without the starts after it.
+std::string historyLinesOf(const StartingState& state);
+
 }  // namespace zab

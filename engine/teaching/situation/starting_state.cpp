@@ -29,7 +29,6 @@ public:
              {&Self::checkRows, &Self::findLeader, &Self::nameEpochs, &Self::joinLeader, &Self::chainLogs,
               &Self::findCommitted, &Self::findApplied, &Self::countClients, &Self::checkLimits})
             if (const Problem problem = (this->*step)()) return *problem;
-        skipFirstEpoch();
         return m_state;
     }
 
@@ -255,17 +254,6 @@ private:
                 return beyondLimit(Kind::TooManyUnapplied, id, Situation::kMostUnapplied);
         }
         return std::nullopt;
-    }
-
-    void skipFirstEpoch() {
-        const auto wouldVoteForLeader = [this](ServerId id) { return id <= m_state.leader && m_state.isInHistory(id); };
-        if (m_state.epoch != 1 || std::ranges::count_if(m_ids, wouldVoteForLeader) >= m_state.quorum()) return;
-        m_state.skipsFirstEpoch = true;
-        m_state.epoch = 2;
-        for (StartingState::Server& server : m_state.servers) {
-            if (server.epoch == 1) server.epoch = 2;
-            for (Zxid& end : server.log) end = inLeadersEpoch(end.counter());
-        }
     }
 
     const Situation& m_situation;

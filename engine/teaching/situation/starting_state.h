@@ -25,8 +25,6 @@ struct StartingState {
     Epoch epoch = 0;  ///< the leader's
     int clients = 0;  ///< With a leader, their sessions are the first writes of its epoch.
     bool startsInTurn = false;
-    /// With empty disks, the first election goes to a large id. For another leader, epoch 1 has become epoch 2.
-    bool skipsFirstEpoch = false;
 
     int quorum() const { return voters / 2 + 1; }
     const Server& server(ServerId id) const { return servers[static_cast<std::size_t>(id.value - 1)]; }

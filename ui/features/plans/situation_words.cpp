@@ -122,9 +122,6 @@ QString notationSentence(const QString& typed, Zxid shown) {
 }
 
 QString epochChoiceSentence(const StartingState& state) {
-    if (state.skipsFirstEpoch)
-        return SituationText::tr("With empty disks, %1 could not win epoch 1, so it leads epoch 2.")
-            .arg(rowName(state.leader));
     const auto isAhead = [&state](const StartingState::Server& one) {
         return one.last() > state.server(state.leader).last();
     };

@@ -31,7 +31,7 @@ private slots:
 
     void whatAFollowerLacksIsLostWithItsLeader() {
         PlayedRun run = played(situationOf("9 F|9 L|9 F|8 F|8 F"));
-        QVERIFY(lastOf(run, 4) == Zxid::make(2, 8));  // With empty disks, S2 could not have won epoch 1.
+        QVERIFY(lastOf(run, 4) == Zxid::make(1, 8));
         QVERIFY(carriesOut(run,
                            "crash S1 drop-acks\ncrash S2 drop-queued\nrun until leader S3 within 1s\n"
                            "run until quiet\nexpect sync S4 DIFF and znode /w9"));
@@ -170,26 +170,24 @@ private:
         return std::max(disk.log.lastSynced(), snapshot ? snapshot->content->contentZxid : Zxid());
     }
 
-    /// The epoch is the one that was asked for, apart from the two changes that the manual names.
-    static bool isAsAsked(Zxid actual, Zxid asked, const StartingState& state) {
+    /// A plain number leaves the epoch open.
+    static bool isAsAsked(Zxid actual, Zxid asked) {
         if (asked.epoch() == 0) return actual.counter() == asked.counter();
-        return actual == (state.skipsFirstEpoch ? Zxid::make(asked.epoch() + 1, asked.counter()) : asked);
+        return actual == asked;
     }
 
-    static const char* differenceOfServer(const PlayedRun& run, int id, const Situation& situation,
-                                          const StartingState& state) {
+    static const char* differenceOfServer(const PlayedRun& run, int id, const Situation& situation) {
         const Situation::Server& row = situation.servers[static_cast<std::size_t>(id - 1)];
         const Host& host = run.lab.world().host(ServerId{id});
         const Replica& replica = host.server.replica();
-        if (!isAsAsked(lastOf(run, id), row.log.empty() ? Zxid() : row.log.back(), state)) return "last zxid";
+        if (!isAsAsked(lastOf(run, id), row.log.empty() ? Zxid() : row.log.back())) return "last zxid";
         if ((host.life == Life::Up) != isInService(row.state)) return "life";
         if (!isInService(row.state)) return nullptr;
         if (!replica.serving() || (replica.leader() == ServerId{id}) != (row.state == State::Leads)) return "role";
         Zxid applied = replica.lastProcessed();
         const auto isApplied = [&](Zxid old) { return old.epoch() < applied.epoch(); };
-        if (applied.counter() == 0 && row.applied && isApplied(*row.applied) && !state.skipsFirstEpoch)
-            applied = *row.applied;
-        if (row.applied && !isAsAsked(applied, *row.applied, state)) return "applied";
+        if (applied.counter() == 0 && row.applied && isApplied(*row.applied)) applied = *row.applied;
+        if (row.applied && !isAsAsked(applied, *row.applied)) return "applied";
         for (const Zxid end : std::span(row.log).first(row.log.size() - 1)) {
             const std::string prefix = "/t-" + std::to_string(end.epoch()) + '-';
             const DataTree& tree = host.server.tree();
@@ -211,7 +209,7 @@ private:
         PlayedRun run = played(situation);
         if (!run.player.problem().empty()) return "the history fails";
         for (int id = 1; id <= std::ssize(situation.servers); ++id)
-            if (const char* what = differenceOfServer(run, id, situation, state))
+            if (const char* what = differenceOfServer(run, id, situation))
                 return QString("%1 of S%2").arg(what).arg(id);
         if (state.leader && hasFiller(run, state.leader)) return "filler";
         if (state.leader && !carriesOut(run, QString("crash S%1 drop-queued").arg(state.leader.value))) return "crash";

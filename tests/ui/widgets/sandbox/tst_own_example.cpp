@@ -38,9 +38,9 @@ private slots:
         QCOMPARE(problem(), "S1 cannot follow with 9, because its leader, S5, has only 8.");
         QVERIFY(!button("use")->isEnabled());
         chooseState(2, State::Leads);
-        QVERIFY2(caption().startsWith("Your 9 is 2.9 here"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("Your 9 is 1.9 here"), qPrintable(caption()));
         create(1);
-        QCOMPARE(lastZxids(), "2.9 2.9 2.9 2.8 2.8");
+        QCOMPARE(lastZxids(), "1.9 1.9 1.9 1.8 1.8");
         QVERIFY(shell().isShown("logs"));
         clickPower(1);
         clickPower(2);
@@ -49,7 +49,7 @@ private slots:
         QVERIFY(progress().branch.leftAt == kNoEvent);  // It is no "What if".
         QCOMPARE(resultsOf(m_window->feed().trace(), progress().start.step, progress().branch).back().experiment, 1);
         click("sandbox.newExperiment");
-        QVERIFY(lastZxids() == "2.9 2.9 2.9 2.8 2.8" && view().leader == ServerId{2});
+        QVERIFY(lastZxids() == "1.9 1.9 1.9 1.8 1.8" && view().leader == ServerId{2});
     }
 
     void theNewerZxidBeatsTheLargerId() {
