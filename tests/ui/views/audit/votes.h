@@ -235,11 +235,15 @@ inline void auditElectionStrip(const Picture& p) {
     const bool hasQuorum = names.value(current) == "Quorum" && isWaiting && !progress.isJoin;
     if (hasQuorum) ++current;
     const bool isStalled = progress.isStalled && current >= 0 && !hasQuorum;
+    // The result of actions that led to an election has passed every stage, whoever joined last.
+    const Event* term = p.trace.newest({{EventKind::LeaderEstablished}});
+    const bool isResultOfElection = names.value(current) == "Serve" && p.cluster.subject.verdict != kNoEvent && term &&
+                                    term->id >= p.cluster.experiment.lastActions;
     double right = 0;
     for (const Item& pill : p.all("election stage")) {
         const QString& name = names.at(pill.first);
         const QColor& fill = pill.shapes.front().fill;
-        const bool isSkipped = current >= 0 && pill.first != current && progress.isJoin &&
+        const bool isSkipped = current >= 0 && pill.first != current && progress.isJoin && !isResultOfElection &&
                                QStringList{"Compare", "Wait", "New epoch"}.contains(name);
         const bool isPassed = pill.first < current && !isSkipped;
         pill.holds<"the stages run from left to right">(std::exchange(right, pill.bounds.right()) < pill.bounds.left());

@@ -160,7 +160,8 @@ private slots:
         const auto epochOf = [&race](int id) {
             return race.candidates.at(ServerId{id}).has.value_or(VoteView()).peerEpoch;
         };
-        QVERIFY(epochOf(4) == 2 && epochOf(5) == 1 && race.decides == VoteComparison::Field::Epoch);
+        // The epoch has put S5 out, and the id has decided between S4 and S3.
+        QVERIFY(epochOf(4) == 2 && epochOf(3) == 2 && epochOf(5) == 1 && race.decides == VoteComparison::Field::MyId);
     }
 
     void onlyADocumentWithChoicesHasTheNewFormat() {
