@@ -26802,6 +26802,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1&apos;s old session ended, and any ephemeral znodes that it owned were deleted.</source>
         <translation>%1 的旧会话结束了，该会话拥有的临时节点都被删除。</translation>
     </message>
+    <message>
+        <source>%2 has the newest history so far, by epoch and then by zxid, so %1 switched to %2.</source>
+        <translation>先比 epoch、再比 zxid，%2 的历史目前最新，所以 %1 改投 %2。</translation>
+    </message>
 </context>
 <context>
     <name>StudyRecord</name>
@@ -31708,14 +31712,6 @@ Screenshots: %1, saved in %2</source>
         <translation>TRUNC：%1 删除 %2 没有的条目</translation>
     </message>
     <message>
-        <source>SNAP: %1 replaced its log with a snapshot from %2</source>
-        <translation>SNAP：%1 已用 %2 的快照替换日志</translation>
-    </message>
-    <message>
-        <source>SNAP: %1 replaces its log with a snapshot from %2</source>
-        <translation>SNAP：%1 用 %2 的快照替换日志</translation>
-    </message>
-    <message>
         <source>%1 from %2</source>
         <translation>%2 的 %1</translation>
     </message>
@@ -33984,6 +33980,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>not applied</source>
         <translation>未应用</translation>
+    </message>
+    <message>
+        <source>SNAP: %1 replaced its data with a snapshot from %2</source>
+        <translation>SNAP：%1 已用 %2 的快照替换了数据</translation>
+    </message>
+    <message>
+        <source>SNAP: %1 replaces its data with a snapshot from %2</source>
+        <translation>SNAP：%1 用 %2 的快照替换数据</translation>
     </message>
 </context>
 <context>

@@ -42,14 +42,15 @@ QString remarkOnCommitted(const LogCell& entry, const LogRow& row, const Cluster
     return lags ? ViewText::tr("not applied") : QString();
 }
 
-/// Where only one line fits, a removal comes first.
+/// Where only one line fits, a removal or a remark on a committed entry comes first.
 void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state,
                     const QString& ofCommitted, bool isPassedOver) {
     const bool isDoomed = state == EntryState::Doomed;
     const bool hasWord = state != EntryState::Committed || !ofCommitted.isEmpty();
     QRectF room = drawEntryZxid(canvas, cell, entry.zxid, hasWord ? 2 : 1,
                                 isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
-    if (room.height() >= (isDoomed ? 2 : 1) * kEntryLine) {
+    const bool isWordFirst = isDoomed || (state == EntryState::Committed && hasWord);
+    if (room.height() >= (isWordFirst ? 2 : 1) * kEntryLine) {
         drawEntryWrite(canvas, lineOf(room, 0, kEntryLine), entry);
         room.setTop(room.top() + kEntryLine);
     }

@@ -29,8 +29,8 @@ QString recoverySentenceOf(const LogRow& row, const MyIds& ids) {
         sentence = isOver ? ViewText::tr("TRUNC: %1 removed the entries that %2 does not have")
                           : ViewText::tr("TRUNC: %1 removes the entries that %2 does not have");
     if (row.recovery.mode == SyncMode::Snap)
-        sentence = isOver ? ViewText::tr("SNAP: %1 replaced its log with a snapshot from %2")
-                          : ViewText::tr("SNAP: %1 replaces its log with a snapshot from %2");
+        sentence = isOver ? ViewText::tr("SNAP: %1 replaced its data with a snapshot from %2")
+                          : ViewText::tr("SNAP: %1 replaces its data with a snapshot from %2");
     return sentence.arg(serverWord(row.server->id, ids), serverWord(row.recovery.leader, ids));
 }
 

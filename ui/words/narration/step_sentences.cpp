@@ -109,6 +109,9 @@ QString StepText::ofComparison() const {
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
         return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2."),
                    m_who, m_candidate, zxid(vote.zxid()));
+    if (hasDecided(RuleId::VoteNewerZxidWins) && hasDecided(RuleId::VoteHigherEpochWins))
+        return say(tr("%2 has the newest history so far, by epoch and then by zxid, so %1 switched to %2."), m_who,
+                   m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins))
         return say(tr("%2's zxid, %3, is the highest so far, so %1 switched to %2."), m_who, m_candidate,
                    zxid(vote.zxid()));
