@@ -25980,10 +25980,6 @@ Screenshots: %1, saved in %2</source>
         <translation>转到你的第一个问题</translation>
     </message>
     <message>
-        <source>Your text has changed.</source>
-        <translation>你的文字已更改。</translation>
-    </message>
-    <message>
         <source>Type your question…</source>
         <translation>输入你的问题…</translation>
     </message>
@@ -26002,6 +25998,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Requests</source>
         <translation>请求</translation>
+    </message>
+    <message>
+        <source>Your edit was applied.</source>
+        <translation>你的修改已生效。</translation>
     </message>
 </context>
 <context>

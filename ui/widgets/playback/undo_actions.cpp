@@ -68,7 +68,7 @@ void LastEdit::note(std::function<void()> undo, std::function<void()> redo) {
 void LastEdit::offerUndo() {
     m_undoneIn.reset();
     m_shell.messages.post({kEditMessage,
-                           QCoreApplication::translate("Shell", "Your text has changed."),
+                           QCoreApplication::translate("Shell", "Your edit was applied."),
                            UserMessage::Level::Hint,
                            UserMessage::Until::NextRequest,
                            {{QCoreApplication::translate("Shell", "Undo"), [this] { undo(); }}}});

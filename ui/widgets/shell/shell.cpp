@@ -26,15 +26,17 @@ bool isLesson(const BranchInfo& branch) {
 }
 
 /// Returns the hint for a run that has gone idle, with offers for the repairs that apply.
-UserMessage hintAtRest(const Notice& notice, const Workbench& bench, const Progress& progress) {
+UserMessage hintAtRest(const Notice& notice, const Shell& shell) {
+    const Progress& progress = shell.progress();
     UserMessage hint{"run", placedSentence(notice.text), UserMessage::Level::Hint, UserMessage::Until::NextRequest};
     if (progress.attempt) {
         hint.text = Shell::tr("Nothing else will change on its own. Make a move, or start over.");
         return hint;
     }
-    if (!notice.repairs.empty()) hint.text = Shell::tr("Nothing else will change on its own.");
+    if (!notice.repairs.empty() || shell.mode.layout().fullScreen)
+        hint.text = Shell::tr("Nothing else will change on its own.");
     for (const Repair& repair : notice.repairs)
-        hint.offers.push_back({clauseText(repair.label, progress.myIds), [&client = bench.client, repair] {
+        hint.offers.push_back({clauseText(repair.label, progress.myIds), [&client = shell.bench.client, repair] {
                                    for (const Command& command : repair.commands) client.execute(command);
                                }});
     return hint;
@@ -135,9 +137,7 @@ void Shell::followRun() {
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
     const bool isToldByGuide = mode.state().isRunOfGuide && progress().branch.tells;
     mode.set(&WindowState::followsLesson, (isLesson(progress().branch) && isBesideLesson) || isToldByGuide);
-    const bool isForNewcomer = mode.state().isOnPath || mode.state().isStory;
-    const ShownDetails& details = isForNewcomer ? progress().simpleDetails : progress().details;
-    mode.set(&WindowState::hasDetailsLeftOut, !details.isEverything());
+    mode.set(&WindowState::hasDetailsLeftOut, !progress().details.isEverything());
     mode.set(&WindowState::hasQuestion, progress().asking.has_value());
     mode.set(&WindowState::realServers, showsReal() ? static_cast<int>(bench.feed.view()->servers.size()) : 0);
     if (bench.feed.waits()) return;  // A later request of the same click may make a panel available again.
@@ -151,7 +151,7 @@ void Shell::onNotice(const Notice& notice) {
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
         const bool isEnd = notice.text == Phrase(say::lessonIsOver);
         if (isEnd && messages.find("lesson")) return;  // that message says so already
-        if (notice.text == Phrase(say::onlyPings)) return messages.post(hintAtRest(notice, bench, progress()));
+        if (notice.text == Phrase(say::onlyPings)) return messages.post(hintAtRest(notice, *this));
         const bool isQuiet = isEnd || notice.text == Phrase(say::nothingIsPending);
         messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
                        isQuiet ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest});
