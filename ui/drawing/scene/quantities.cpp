@@ -32,7 +32,8 @@ QString withUnbrokenQuantities(QString text) {
         if (text[place - 1] == u' ') text[place - 1] = QChar::Nbsp;
         else text.insert(place, kNoBreak);
     }
-    return text;
+    // The font would draw the x between two digits as a multiplication sign.
+    return text.replace(QLatin1String("0x"), QStringLiteral("0\u200cx"));
 }
 
 QList<qsizetype> lineBreaksIn(const QString& text) {

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// Returns the text for Qt to wrap. It looks the same, but has no place for a break within a quantity.
+/// Returns the text for Qt to wrap. It has no place for a break within a quantity, and 0x stays 0x.
 QString withUnbrokenQuantities(QString text);
 /// Returns the positions at which a line may end, in order. The last one is the end of the text.
 QList<qsizetype> lineBreaksIn(const QString& text);

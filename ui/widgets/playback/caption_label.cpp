@@ -13,8 +13,7 @@ QString typesetCaption(const QString& caption) {
     constexpr qsizetype kLongestShown = 600;
     constexpr QChar kWordJoiner(0x2060);  // keeps a path with its slash
     QString shown = withUnbrokenQuantities(caption.left(kLongestShown));
-    shown.replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
-    return shown.replace(QLatin1String("0x"), QStringLiteral("0\u200cx"));  // or the font draws 0×
+    return shown.replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
 }
 
 int wrappedHeight(const QString& text, const QFont& font, int width) {
