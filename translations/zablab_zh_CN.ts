@@ -30927,6 +30927,286 @@ Screenshots: %1, saved in %2</source>
         <source>%2, and with a larger id than %1, which had the same history.</source>
         <translation>%2；%1 的历史与它一样新，但 myid 更小。</translation>
     </message>
+    <message>
+        <source>%1&apos;s sync returned from %2, which was the leader and so asked no other server.</source>
+        <translation>%1 的 sync 由 %2 返回，它是 leader，所以没有询问别的服务器。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s reply was out of date, because its own tree lacked the latest write.</source>
+        <translation>%1 的应答已经过时，因为它自己的树缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>%1 was refused, because the parent of %2 did not exist.</source>
+        <translation>%1 被拒绝了，因为 %2 的上一级不存在。</translation>
+    </message>
+    <message>
+        <source>%1 was told that %2 did not exist on %3.</source>
+        <translation>%1 被告知 %3 上没有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was refused, because %2 already existed.</source>
+        <translation>%1 被拒绝了，因为 %2 已经存在。</translation>
+    </message>
+    <message>
+        <source>%1 was refused, because there were still znodes below %2.</source>
+        <translation>%1 被拒绝了，因为 %2 下面还有 znode。</translation>
+    </message>
+    <message>
+        <source>%1 was refused, because the parent of %2 is ephemeral.</source>
+        <translation>%1 被拒绝了，因为 %2 的上一级是临时节点。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request was rejected.</source>
+        <translation>%1 的请求被拒绝了。</translation>
+    </message>
+    <message>
+        <source>%1 had no connection, so its request was never sent.</source>
+        <translation>%1 没有连接，所以请求没有发出。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection before a reply arrived.</source>
+        <translation>%1 还没收到应答，连接就断了。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection, so it does not know whether its write to %2 took effect.</source>
+        <translation>%1 的连接断了，所以它不知道对 %2 的写入是否生效。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch told it of the change.</source>
+        <translation>%1 的监听把这次变化告诉了它。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watches told it of the change.</source>
+        <translation>%1 的几个监听把这次变化告诉了它。</translation>
+    </message>
+    <message>
+        <source>%1 was not notified again, because a watch fires only once.</source>
+        <translation>%1 没有再收到通知，因为监听只触发一次。</translation>
+    </message>
+    <message>
+        <source>A write to %2 fired %1&apos;s watch.</source>
+        <translation>对 %2 的一次写入触发了 %1 的监听。</translation>
+    </message>
+    <message>
+        <source>%1 had not set it again when %2 changed.</source>
+        <translation>%2 变化时，%1 还没有重新设置监听。</translation>
+    </message>
+    <message>
+        <source>The write is final, because a quorum has saved it: %2.</source>
+        <translation>写入已成定局，因为过半服务器保存了它：%2。</translation>
+    </message>
+    <message>
+        <source>The write was final once %1 had saved it: %3 of %4 servers are a quorum.</source>
+        <translation>%1 保存之后，写入就成了定局：%4 台服务器中的 %3 台已经过半。</translation>
+    </message>
+    <message>
+        <source>The write is final, but %2 got no reply.</source>
+        <translation>写入已成定局，但 %2 没有收到应答。</translation>
+    </message>
+    <message>
+        <source>The write survived, because %2 had it and won the election.</source>
+        <translation>这次写入保留了下来，因为 %2 有它，并且赢得了选举。</translation>
+    </message>
+    <message>
+        <source>The write survived: it was already final, and %2 had it.</source>
+        <translation>这次写入保留了下来：它早已成定局，而且 %2 有它。</translation>
+    </message>
+    <message>
+        <source>The write was lost, because %2 won the election without it.</source>
+        <translation>这次写入丢失了，因为赢得选举的 %2 没有它。</translation>
+    </message>
+    <message>
+        <source>The write was lost in a crash before any disk had it.</source>
+        <translation>这次写入还没落到任何磁盘上，就在崩溃中丢失了。</translation>
+    </message>
+    <message>
+        <source>The write is undecided: it survives only if the next leader has it.</source>
+        <translation>这次写入还没有定论：只有下一任 leader 有它，它才会保留。</translation>
+    </message>
+    <message>
+        <source>The write is stuck, because too few servers have saved it (%2 so far, %3 needed).</source>
+        <translation>写入卡住了，因为保存它的服务器太少（已有 %2 台，需要 %3 台）。</translation>
+    </message>
+    <message>
+        <source>%1 still has a quorum, and remains the leader.</source>
+        <translation>%1 仍有过半服务器支持，继续担任 leader。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected, because too few servers are working (%1 here, %2 needed).</source>
+        <translation>选不出 leader，因为正常工作的服务器太少（现有 %1 台，需要 %2 台）。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected, because too few servers can reach each other (at most %1, %2 needed).</source>
+        <translation>选不出 leader，因为能互相连通的服务器太少（最多 %1 台，需要 %2 台）。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down as the leader, because it had lost its quorum.</source>
+        <translation>%1 不再有过半服务器支持，所以退位了。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a quorum, so it can finish no new write for now.</source>
+        <translation>%1 没有过半服务器支持，所以暂时无法完成新的写入。</translation>
+    </message>
+    <message>
+        <source>%2 can reach no server but %1 (votes: %3 possible, %4 needed).</source>
+        <translation>%2 只能连上 %1（最多 %3 票，需要 %4 票）。</translation>
+    </message>
+    <message>
+        <source>%1 can reach no other server, and a leader needs %2 votes.</source>
+        <translation>%1 连不上任何其他服务器，而 leader 需要 %2 票。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1, and none that had succeeded was lost.</source>
+        <translation>写入中断了 %1，已经成功的写入都没有丢失。</translation>
+    </message>
+    <message>
+        <source>%1 joined the leader, %2.</source>
+        <translation>%1 加入了 leader %2。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and got the missing writes.</source>
+        <translation>%1 加入了 %2，并补上了缺少的写入。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and got a copy of all its znodes.</source>
+        <translation>%1 加入了 %2，并复制了它的全部 znode。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 with nothing saved, and got a copy of all its znodes.</source>
+        <translation>%1 没有保存任何数据，加入 %2 后复制了它的全部 znode。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and dropped the writes that %2 did not have.</source>
+        <translation>%1 加入了 %2，并丢弃了 %2 没有的写入。</translation>
+    </message>
+    <message>
+        <source>%1 came back before a timeout ran out, and still had %2 as the leader.</source>
+        <translation>%1 在超时之前恢复了，leader 仍然是 %2。</translation>
+    </message>
+    <message>
+        <source>%2 refused %1, because %1 had seen newer data than %2 had.</source>
+        <translation>%2 拒绝了 %1，因为 %1 见过的数据比 %2 的新。</translation>
+    </message>
+    <message>
+        <source>Saving a write on %1 now takes %2.</source>
+        <translation>%1 保存一次写入现在需要 %2。</translation>
+    </message>
+    <message>
+        <source>Saving a write on %1 now takes %2, and the fastest quorum of disks needs %3.</source>
+        <translation>%1 保存一次写入现在需要 %2，最快的过半磁盘需要 %3。</translation>
+    </message>
+    <message>
+        <source>%1 must save it on disk first.</source>
+        <translation>%1 必须先把它保存到磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 still has its data on disk, but nothing restarts it automatically.</source>
+        <translation>%1 的数据还在磁盘上，但它不会自动重启。</translation>
+    </message>
+    <message>
+        <source>Of the servers that took part in the election, %1 had the newest history, newer than %2&apos;s.</source>
+        <translation>参加选举的服务器中，%1 的历史最新，比 %2 的新。</translation>
+    </message>
+    <message>
+        <source>In the election, %1 ranked above %2 because its history was newer.</source>
+        <translation>选举中，%1 的历史更新，所以排在 %2 前面。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader.</source>
+        <translation>%1 成为了 leader。</translation>
+    </message>
+    <message>
+        <source>%1 replied from its own tree, which lacked a newer committed write.</source>
+        <translation>%1 用自己的树应答，而这棵树缺少一个更新的已提交写入。</translation>
+    </message>
+    <message>
+        <source>A newer write was committed before %1 had applied it, and reads do not wait for that.</source>
+        <translation>一个更新的写入已经提交，但 %1 还没有应用它，而读取不会等待。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard yet that the write is committed.</source>
+        <translation>%1 还不知道这次写入已经提交。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s tree lacks a write that changed %2.</source>
+        <translation>%1 的树缺少一个修改了 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 replied after it had applied the write itself.</source>
+        <translation>%1 自己应用了这次写入之后才应答。</translation>
+    </message>
+    <message>
+        <source>%1 had created %2 earlier.</source>
+        <translation>%1 早先已经创建了 %2。</translation>
+    </message>
+    <message>
+        <source>Why does %1 still think that it is the leader?</source>
+        <translation>为什么 %1 仍然认为自己是 leader？</translation>
+    </message>
+    <message>
+        <source>Why does %1 have no leader?</source>
+        <translation>为什么 %1 没有 leader？</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s request fail?</source>
+        <translation>为什么 %1 的请求失败了？</translation>
+    </message>
+    <message>
+        <source>Why is this write committed?</source>
+        <translation>为什么这次写入已经提交？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t this write committed?</source>
+        <translation>为什么这次写入还没有提交？</translation>
+    </message>
+    <message>
+        <source>Why was this write lost?</source>
+        <translation>为什么这次写入丢失了？</translation>
+    </message>
+    <message>
+        <source>Why does %1&apos;s tree lack a write?</source>
+        <translation>为什么 %1 的树缺少一个写入？</translation>
+    </message>
+    <message>
+        <source>%2 were equally up to date, so %1 won by its higher number.</source>
+        <translation>%2 的数据一样新，所以编号更大的 %1 获胜。</translation>
+    </message>
+    <message>
+        <source>In the election, %1 and %2 had the same history, so the higher number won.</source>
+        <translation>选举中，%1 和 %2 的历史一样新，所以编号更大的获胜。</translation>
+    </message>
+    <message>
+        <source>%2, winning a tie with %1 by its higher number.</source>
+        <translation>%2，它与 %1 的历史一样新，但编号更大。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect: it reaches no server that can serve it.</source>
+        <translation>%1 无法连接：它连不上任何能提供服务的服务器。</translation>
+    </message>
+    <message>
+        <source>Ending %1&apos;s session is a write, so it has to wait until writes are possible.</source>
+        <translation>结束 %1 的会话也是一次写入，所以要等到能够写入的时候。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request succeeded.</source>
+        <translation>%1 的请求成功了。</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s request succeed?</source>
+        <translation>%1 的请求为什么成功了？</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s request take %3?</source>
+        <translation>%1 的请求为什么用了 %3？</translation>
+    </message>
+    <message>
+        <source>The read waited %3 behind %1&apos;s own request, because a session&apos;s requests keep their order.</source>
+        <translation>这次读取在 %1 自己的请求后面等了 %3，因为一个会话的请求保持先后顺序。</translation>
+    </message>
+    <message>
+        <source>%2 heard nothing from %1 for the session timeout of %3, so it expired the session.</source>
+        <translation>%2 在 %3 的会话超时时间内没有收到 %1 的任何消息，于是让会话过期。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -39588,42 +39868,6 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>That used the watch up.</source>
         <translation>这个监听就此失效。</translation>
-    </message>
-    <message>
-        <source>No ZooKeeper server is running.</source>
-        <translation>没有一台 ZooKeeper 服务器在运行。</translation>
-    </message>
-    <message>
-        <source>Without a quorum, ZooKeeper serves no client.</source>
-        <translation>服务器未过半，ZooKeeper 不为任何客户端服务。</translation>
-    </message>
-    <message>
-        <source>There is no leader yet.</source>
-        <translation>现在还没有 leader。</translation>
-    </message>
-    <message>
-        <source>A quorum has elected %1 as the leader.</source>
-        <translation>过半服务器选出 %1 担任 leader。</translation>
-    </message>
-    <message>
-        <source>%1 has no reply yet.</source>
-        <translation>%1 还没有收到应答。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s session has expired.</source>
-        <translation>%1 的会话已过期。</translation>
-    </message>
-    <message>
-        <source>%1 is now connected to %2.</source>
-        <translation>%1 现在连上了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 has lost its connection.</source>
-        <translation>%1 的连接断了。</translation>
-    </message>
-    <message>
-        <source>%1 now holds the lock.</source>
-        <translation>现在 %1 持有锁。</translation>
     </message>
 </context>
 <context>

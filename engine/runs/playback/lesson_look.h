@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a newcomer keeps of a lesson's picture in a branch that has left that lesson.
+// What a branch keeps of the picture of the lesson that it has left.
 #pragma once
 
 #include "engine/runs/document/branch_info.h"

@@ -55,9 +55,9 @@ struct Progress {
     bool asksLater = false;     ///< the lesson has a question after this point
     ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
     bool choosesView = false;   ///< it is the lesson's choice
-    ShownDetails details;
-    ShownDetails simpleDetails;           ///< A path shows these instead. They differ only in a branch of a lesson.
-    std::optional<ViewKind> simpleView;   ///< This is the view that the lesson had where that branch left it.
+    ShownDetails details;               ///< A branch of a lesson keeps those of the caption at which it left.
+    bool keepsLessonLook = false;       ///< It is such a branch.
+    std::optional<ViewKind> keptView;   ///< This is the view that the lesson had there.
     std::vector<Evidence::Spot> highlights;   ///< The caption, or the topic chosen for a result, is about these.
     std::optional<Command> nextClick;   ///< The lesson's next command, if a click can give it.
     bool invites = false;       ///< The caption asks the user for nextClick.

@@ -353,8 +353,8 @@ Progress LabHost::progressOf(int branch) {
     if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
     const std::optional<LessonLook> kept = m_branches.both() ? std::nullopt : lookKeptBy(p.branch, p.branches);
-    p.simpleDetails = kept ? kept->details : p.details;
-    if (kept) p.simpleView = kept->view;
+    p.keepsLessonLook = kept && !kept->details.isEverything();
+    if (p.keepsLessonLook) p.details = kept->details, p.keptView = kept->view;
     addResult(branch, p);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
     noteWhatLiesAhead(its, m_branches.run(branch).lab, p);

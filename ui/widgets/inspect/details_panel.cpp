@@ -60,19 +60,16 @@ QString eventListHtml(const QString& title, const std::vector<Inspection::Link>&
 
 PlainNarrator narratorOfDrawer(const Shell& shell) {
     const TraceFeed& feed = shell.bench.feed;
-    return {feed.trace(), *feed.view(), shell.mode.layout().isQuiet ? feed.progress().simpleDetails : ShownDetails()};
+    return {feed.trace(), *feed.view(), shell.mode.layout().isQuiet ? feed.progress().details : ShownDetails()};
 }
 
 /// A newcomer gets the reasons that fit the lesson's picture, and is told where the rest is.
 QString plainAnswerHtml(const Answer* answer, const Shell& shell) {
     const PlainNarrator narrator = narratorOfDrawer(shell);
-    const Trace& trace = shell.bench.feed.trace();
-    const QString question = answer ? AnswerWords::of(answer->question, trace) : QString();
+    const QString question = answer ? narrator.wordsOf(answer->question) : QString();
     QString page;
-    if (answer && narrator.fits(question))
-        for (const Fact& fact : answer->facts)
-            if (const QString reason = narrator.reason(fact); !reason.isEmpty())
-                page += paragraphHtml(reason.toHtmlEscaped());
+    if (!question.isEmpty())
+        for (const QString& reason : narrator.reasons(answer->facts)) page += paragraphHtml(reason.toHtmlEscaped());
     if (!page.isEmpty()) page.prepend(paragraphHtml(question.toHtmlEscaped(), "question"));
     return page +
            paragraphHtml(
@@ -209,7 +206,8 @@ void DetailsPanel::refresh() {
     m_title->setText(isOfEnsemble || (m_answers.shown() && m_answers.isAboutPart()) ? QString() : m_inspection.title);
     if (m_shell.mode.layout().isQuiet) {
         m_title->clear();
-        if (storyOfAnswer() || !narratorOfDrawer(m_shell).fits(m_inspection.badge)) setName(tr("Details"));
+        const Selection::Kind kind = m_shell.bench.lens.selection().kind;
+        if (kind != Selection::Kind::Server && kind != Selection::Kind::Client) setName(tr("Details"));
     }
     showPage(isOfEnsemble || before == m_inspection.badge + m_inspection.title);
 }

@@ -226,8 +226,8 @@ void CaptionBar::refresh() {
     if (m_options && !layout.options) m_options->hide();
     m_position->setVisible(!layout.options || m_presents || m_isUpright);
     m_play->setVisible(!layout.isQuiet);
-    m_speed->setVisible(!layout.isPhone && !layout.isQuiet);
-    m_drawer->setVisible(!m_presents && !layout.isPhone && !layout.isQuiet);
+    m_speed->setVisible(!layout.isPhone && !m_play->isHidden());
+    m_drawer->setVisible(!m_presents && !m_speed->isHidden());
     if (m_options && layout.options) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
@@ -293,7 +293,7 @@ void CaptionBar::showClock() {
     const ClusterView& view = *m_shell.bench.feed.view();
     const SimTime start = m_shell.progress().start.time;
     const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
-    m_clock->setVisible(!view.isReal() && !m_shell.mode.layout().isPhone && !m_shell.mode.layout().isQuiet);
+    m_clock->setVisible(!view.isReal() && !m_speed->isHidden());
     m_clock->setText(elapsedText(view.now - since));
     if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
         m_clock->setToolTip(tip);

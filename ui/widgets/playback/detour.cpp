@@ -34,11 +34,12 @@ QString detourCaption(Shell& shell) {
     const Event* last = trace.lastMoment(progress.branch.tells ? EventKind::Say : EventKind::Command, trace.size());
     if (!last) return {};
     if (progress.branch.tells) return Narrator(trace).sentence(*last, Voice::Log);
-    const PlainNarrator narrator(trace, *feed.view(), progress.simpleDetails);
+    const PlainNarrator narrator(trace, *feed.view(), progress.details);
     const Verdict* verdict = trace.lastVerdict(trace.size());
     const bool hasVerdict = verdict && verdict->event >= last->id;
     const bool isUnderWay = progress.playing || (feed.view()->now == last->time && !hasVerdict);
-    return isUnderWay ? narrator.action(*last) : narrator.result(*last);
+    if (isUnderWay) return narrator.action(*last);
+    return narrator.result(*last, progress.result.empty() && hasVerdict ? verdict->clauses : progress.result);
 }
 
 void followDetours(Shell& shell) {

@@ -218,7 +218,7 @@ ViewKind Stretches::followView() {
     const Progress& progress = m_shell.progress();
     const ClusterView& cluster = *m_shell.bench.feed.view();
     const Trace& trace = m_shell.bench.feed.trace();
-    if (m_shell.mode.layout().isQuiet && progress.simpleView) return *progress.simpleView;
+    if (progress.keptView && !m_shell.mode.state().showsEverything()) return *progress.keptView;
     if (!m_opened || progress.choosesView || cluster.traffic.isOn || cluster.cap.eureka) return progress.view;
     if (progress.shownResult && progress.shownResult->view()) return progress.view;
     EventId last = trace.size() - 1;

@@ -45,7 +45,7 @@ void addShowEverything(Shell& shell) {
 
 void showLessonDetails(const Shell& shell, StageView& stage) {
     const Progress& progress = shell.progress();
-    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.simpleDetails);
+    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.details);
     stage.set(&StageOptions::isQuiet, shell.mode.layout().isQuiet);
     const Command* invited = progress.invites && progress.nextClick ? &*progress.nextClick : nullptr;
     const Command* shown = stage.options().invited.get();

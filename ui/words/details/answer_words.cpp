@@ -9,14 +9,16 @@
 
 namespace zab {
 
+bool quotesItsEvent(ClauseId id) {
+    return id == ClauseId::Decided || id == ClauseId::Acted || id == ClauseId::Followed || id == ClauseId::Happened;
+}
+
 QString AnswerWords::of(const Clause& clause, const Trace& trace) { return clauseText(clause, trace.myIds()); }
 
 QString AnswerWords::of(const Fact& fact, const Trace& trace) {
     const Event* e = trace.find(fact.event);
     const ClauseId id = fact.clause.id;
-    if (!e ||
-        (id != ClauseId::Decided && id != ClauseId::Acted && id != ClauseId::Followed && id != ClauseId::Happened))
-        return of(fact.clause, trace);
+    if (!e || !quotesItsEvent(id)) return of(fact.clause, trace);
     if (id == ClauseId::Happened && trace.readAt(e->id)) return Narrator(trace).read(*e);
     const Naming naming = Narrator(trace).namingAt(e->id, true);
     const QString quoted =

@@ -35,6 +35,8 @@ struct AnswerWords {
     Q_DECLARE_TR_FUNCTIONS(zab::AnswerWords)
 };
 
+/// Such a clause has no words of its own. It tells the event of its Fact.
+bool quotesItsEvent(ClauseId id);
 /// A lesson or a quiz has asked something, and any explanation could give the answer away.
 bool hasOpenQuestion(const Progress& progress);
 /// The number of the lesson that teaches what the answer is about; 0 if there is none.

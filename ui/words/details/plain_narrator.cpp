@@ -1,67 +1,78 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/details/plain_narrator.h"
 
-#include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/detail.h"
 #include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/verdicts/clauses.h"
 #include "engine/simulator/world/command.h"
 #include "engine/teaching/questions/evidence.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/words/details/answer_words.h"
-#include "ui/words/glossary/glossary.h"
+#include "ui/words/details/plain_clauses.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
-#include <QRegularExpression>
-
-#include <algorithm>
-
 namespace zab {
 namespace {
 
-/// Each of these terms of the glossary comes with a detail of the picture.
-constexpr std::pair<std::string_view, Detail> kDetailOfTerm[] = {
-    {"zxid", Detail::Zxids},          {"epoch", Detail::Epochs},
-    {"round", Detail::Rounds},        {"synchronization", Detail::Sync},
-    {"diff", Detail::Sync},           {"trunc", Detail::Sync},
-    {"snap", Detail::Sync},           {"snapshot", Detail::Sync},
-    {"looking", Detail::States},      {"leading", Detail::States},
-    {"following", Detail::States},    {"voter", Detail::States},
-    {"event", Detail::Calls},         {"connectionloss", Detail::Calls},
-    {"watcher", Detail::Threads},     {"callback", Detail::Threads},
-    {"eventthread", Detail::Threads}, {"sendthread", Detail::Threads},
-    {"token", Detail::Tokens},
-};
+std::optional<Detail> detailOfOperand(const Operand& operand, std::int64_t value) {
+    if (operand.name.ends_with("poch")) return Detail::Epochs;
+    if (operand.name.ends_with("ound")) return Detail::Rounds;
+    const auto op = static_cast<OpCode>(value);
+    switch (operand.type) {
+        case OperandType::Zxid: return Detail::Zxids;
+        case OperandType::ServerState: return Detail::States;
+        case OperandType::Phase: return Detail::Phases;
+        case OperandType::SyncMode: return Detail::Sync;
+        case OperandType::Watch: return Detail::Calls;
+        case OperandType::Error: return value != 0 ? std::optional(Detail::Calls) : std::nullopt;
+        case OperandType::Op:
+            return op == OpCode::GetData || op == OpCode::SetData || isGetChildren(op) ? std::optional(Detail::Calls)
+                                                                                       : std::nullopt;
+        default: return std::nullopt;
+    }
+}
 
-bool isServingClients(const ServerView& server) { return server.life == ServerLife::Up && server.serving; }
+/// Returns the detail that the event is about, whatever its operands are.
+std::optional<Detail> detailOfTopic(const Event& event) {
+    const RuleGroup group = ruleInfo(event.rule).group;
+    if (group == RuleGroup::Discovery || group == RuleGroup::Synchronization) return Detail::Sync;
+    const bool isCallback = event.kind == EventKind::CallbackStarted || event.kind == EventKind::CallbackEnded;
+    return isCallback ? std::optional(Detail::Threads) : std::nullopt;
+}
 
 }  // namespace
 
 QString PlainNarrator::name(ActorId actor) const { return actorText(actor, m_trace); }
 
-QString PlainNarrator::staysLeader(ActorId leader) const {
-    return tr("%1 still has a quorum, and remains the leader.").arg(name(leader));
+bool PlainNarrator::fits(const Event& event) const {
+    const auto isHidden = [this](std::optional<Detail> detail) {
+        // The queue of a client's threads names its events.
+        return detail && !m_details.has(*detail) && !(detail == Detail::Calls && m_details.has(Detail::Threads));
+    };
+    const std::span<const Operand> operands =
+        event.rule == RuleId::None ? operandsOf(event) : ruleInfo(event.rule).operands;
+    for (std::size_t i = 0; i < operands.size(); ++i)
+        if (!operands[i].name.empty() && isHidden(detailOfOperand(operands[i], fields::all(event).at(i)))) return false;
+    return !isHidden(detailOfTopic(event));
 }
 
-QString PlainNarrator::savingTakes(const std::vector<ActorId>& servers, SimTime time) const {
-    return tr("Saving a write on %1 now takes %2.").arg(actorsText(servers, m_trace.myIds()), durationText(time));
-}
-
-bool PlainNarrator::fits(const QString& sentence) const {
-    static const QRegularExpression zxid(QStringLiteral(R"((?<![\d.])\d+\.\d+(?!\.?\d|\s?(m?s\b|秒|毫秒)))"));
-    if (!m_details.has(Detail::Zxids) && sentence.contains(zxid)) return false;
-    static const QRegularExpression call(QStringLiteral(R"(\b([gs]etData|getChildren|fsync))"));
-    if (!m_details.has(Detail::Calls) && sentence.contains(call)) return false;
-    for (const TermUse& use : termsIn(sentence)) {
-        if (use.term == termNamed("leader") && m_view.servers.size() == 1) return false;
-        if (use.term == termNamed("event") && m_details.has(Detail::Threads)) continue;  // Their queue names events.
-        for (const auto& [term, detail] : kDetailOfTerm)
-            if (term == use.term->id && !m_details.has(detail)) return false;
+QString PlainNarrator::wordsOf(const Clause& clause) const {
+    const auto rewording = [this](ClauseId id) {
+        return usualWordingFits(id, m_details) ? nullptr : plainWordingOf(id);
+    };
+    const auto canBeTold = [this](ClauseId id) { return usualWordingFits(id, m_details) || plainWordingOf(id); };
+    if (!canBeTold(clause.id)) return {};
+    Clause told = clause;
+    for (Clause* part = &told; !part->tail.empty(); part = part->tail.data()) {
+        if (canBeTold(part->tail.front().id)) continue;
+        part->tail.clear();
+        break;
     }
-    return true;
+    return clauseText(told, m_trace.myIds(), {}, rewording);
 }
 
 // Without zxids, a write goes by its path, as it does in the picture.
@@ -140,11 +151,10 @@ QStringList PlainNarrator::story(const Evidence& evidence) const {
     auto id = events.begin();
     for (QString& sentence : sentences) {
         const Event& event = *m_trace.find(*id++);
-        const bool hasErrorCode = event.kind == EventKind::ClientReply && fields::Call{event}.error() != ErrorCode::Ok;
         if (event.kind == EventKind::Command) {
             for (const EventId one : actionsFrom(event.id, m_trace))
                 sentence.replace(Narrator(m_trace).deeds({one}), action(*m_trace.find(one)));
-        } else if (!fits(sentence) || (hasErrorCode && !m_details.has(Detail::Calls))) {
+        } else if (!fits(event)) {
             const QString plain = ofEvent(event);
             if (plain.isEmpty() && event.id == evidence.event) continue;  // A hard word is better than no reason.
             sentence = plain;
@@ -157,22 +167,22 @@ QStringList PlainNarrator::story(const Evidence& evidence) const {
 }
 
 QString PlainNarrator::reason(const Fact& fact) const {
-    if (QString usual = AnswerWords::of(fact, m_trace); fits(usual)) return usual;
-    const std::vector<Clause::Value>& values = fact.clause.values;
-    if (fact.clause.id == ClauseId::KeepsQuorum) return staysLeader(std::get<ActorId>(values.at(0)));
-    if (fact.clause.id == ClauseId::Fsync) {
-        std::vector<ActorId> slow;
-        for (const ServerView& server : m_view.servers)
-            if (std::get<ServerSet>(values.at(0)).has(server.id)) slow.emplace_back(server.id);
-        return savingTakes(slow, std::get<SimTime>(values.at(1)));
-    }
     const Event* event = m_trace.find(fact.event);
-    return event ? ofEvent(*event) : QString();
+    if (!event || !quotesItsEvent(fact.clause.id)) return wordsOf(fact.clause);
+    return fits(*event) ? AnswerWords::of(fact, m_trace) : ofEvent(*event);
+}
+
+QStringList PlainNarrator::reasons(const std::vector<Fact>& facts) const {
+    QStringList sentences;
+    for (const Fact& fact : facts) sentences << reason(fact);
+    sentences.removeAll(QString());
+    if (sentences.isEmpty() && !facts.empty()) sentences << AnswerWords::of(facts.front(), m_trace);
+    return sentences;
 }
 
 QString PlainNarrator::action(const Event& command) const {
     if (const auto* disk = std::get_if<SetFsync>(m_trace.command(command)); disk && disk->server)
-        return savingTakes({disk->server}, disk->latency);
+        return tr("Saving a write on %1 now takes %2.").arg(name(disk->server), durationText(disk->latency));
     // A znode is called ephemeral only once the picture has the sessions that give the word its meaning.
     const auto* call = std::get_if<ClientCall>(m_trace.command(command));
     if (call && call->request.mode() == CreateMode::Ephemeral && !m_details.has(Detail::Sessions)) {
@@ -183,62 +193,15 @@ QString PlainNarrator::action(const Event& command) const {
     return Narrator(m_trace).deeds({command.id});
 }
 
-QString PlainNarrator::serversAfter(const Event& command) const {
-    if (std::ranges::none_of(m_view.servers, isServingClients)) {
-        const auto isUp = [](const ServerView& server) { return server.life == ServerLife::Up; };
-        if (std::ranges::none_of(m_view.servers, isUp)) return tr("No ZooKeeper server is running.");
-        if (std::ranges::none_of(m_view.servers, &ServerView::reachesQuorum))
-            return tr("Without a quorum, ZooKeeper serves no client.");
-        return tr("There is no leader yet.");
+// A hard word is better than no result, so the first clause is always told.
+QString PlainNarrator::result(const Event& command, const std::vector<Clause>& verdict) const {
+    QStringList sentences{action(command)};
+    for (const Clause& clause : verdict) {
+        QString words = wordsOf(clause);
+        if (words.isEmpty() && &clause == verdict.data()) words = clauseText(clause, m_trace.myIds());
+        if (!words.isEmpty() && !sentences.contains(words)) sentences << words;
     }
-    if (m_view.servers.size() == 1 || !m_view.leader || !m_details.has(Detail::Roles)) return {};
-    if (m_trace.newest({.kinds = {EventKind::LeaderEstablished}, .from = command.id}))
-        return tr("A quorum has elected %1 as the leader.").arg(name(m_view.leader));
-    const bool isAboutServers = isOneOf<CrashServer, StartServers, FreezeServer, CutLink, HealLink, Partition, HealAll>(
-        *m_trace.command(command));
-    if (!isAboutServers || !serverIn(m_view, m_view.leader)->canCommit) return {};
-    return staysLeader(m_view.leader);
-}
-
-// The sentences are in the order of their importance.
-QStringList PlainNarrator::clientsAfter(const Event& command) const {
-    const auto since = [&](EventKind kind, ActorId actor, const std::function<bool(const Event&)>& isWanted = {}) {
-        return m_trace.newest({.kinds = {kind}, .actor = actor, .from = command.id}, isWanted);
-    };
-    QStringList sentences, notified, connections;
-    if (const auto* call = std::get_if<ClientCall>(m_trace.command(command))) {
-        const Event* reply = since(EventKind::ClientReply, call->client);
-        sentences << (reply ? ofReply(*reply) : tr("%1 has no reply yet.").arg(name(call->client)));
-    }
-    for (const ClientView& client : m_view.clients) {
-        const QString who = name(client.id);
-        const auto isOwn = [&client](const Event& e) { return fields::Session{e}.session() == client.lastSession; };
-        const auto isChange = [](const Event& e) { return fields::Watch{e}.type() != WatchEventType::None; };
-        if (since(EventKind::SessionExpired, {}, isOwn)) sentences << tr("%1's session has expired.").arg(who);
-        if (const Event* news = since(EventKind::ClientWatchEvent, client.id, isChange)) notified << ofEvent(*news);
-        if (client.connected && since(EventKind::ClientConnected, client.id))
-            connections << tr("%1 is now connected to %2.").arg(who, name(client.server));
-        else if (client.alive && !client.connected && since(EventKind::ClientDisconnected, client.id))
-            connections << tr("%1 has lost its connection.").arg(who);
-    }
-    for (const RecipeView& recipe : m_view.recipes) {
-        const auto isHere = [&](const Event& e) {
-            return m_trace.text(e.text) == recipe.path && !fields::Acquired{e}.isAgain();
-        };
-        for (const RecipePartView& part : recipe.parts)
-            if (recipe.kind == RecipeKind::Lock && part.state == RecipeState::Holding &&
-                since(EventKind::RecipeAcquired, part.client, isHere))
-                sentences << tr("%1 now holds the lock.").arg(name(part.client));
-    }
-    // To name one of several clients would suggest that the others were spared.
-    return sentences + notified + (connections.size() == 1 ? connections : QStringList());
-}
-
-QString PlainNarrator::result(const Event& command) const {
-    constexpr qsizetype kMostSentences = 3;
-    QStringList sentences = QStringList{action(command), serversAfter(command)} + clientsAfter(command);
-    sentences.removeAll(QString());
-    return paragraphText(sentences.mid(0, kMostSentences));
+    return paragraphText(sentences);
 }
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The narrator for a newcomer. It speaks only of the details that the lesson's picture shows.
+// Words results and reasons for a newcomer, with only the details that the lesson's picture shows. It decides nothing.
 #pragma once
 
 #include "engine/script/language/shown_details.h"
@@ -21,25 +21,25 @@ public:
     PlainNarrator(const Trace& trace, const ClusterView& view, ShownDetails details)
         : m_trace(trace), m_view(view), m_details(details) {}
 
-    /// Whether the sentence names no detail that is left out.
-    bool fits(const QString& sentence) const;
+    /// Returns the clause in words that name no hidden detail, or an empty string if it has none.
+    QString wordsOf(const Clause& clause) const;
     /// Like Narrator::story(), but a side event that cannot be told without a hidden detail gets an empty sentence.
     QStringList story(const Evidence& evidence) const;
-    /// Returns the explainer's sentence if it fits, or else a plainer one, or else an empty string.
-    QString reason(const Fact& fact) const;
+    /// Returns the reasons that can be told without a hidden detail. If there are none, it returns the first one
+    /// anyway.
+    QStringList reasons(const std::vector<Fact>& facts) const;
     QString action(const Event& command) const;
-    /// Tells the action, and then the main things that have come of it and still hold.
-    QString result(const Event& command) const;
+    /// Tells the action, and then the clauses of its verdict.
+    QString result(const Event& command, const std::vector<Clause>& verdict) const;
 
 private:
+    /// Whether the usual sentence of the event names no hidden detail.
+    bool fits(const Event& event) const;
+    QString reason(const Fact& fact) const;
     /// These three return an empty string if the event has no plainer sentence than the usual one.
     QString ofWrite(const Event& event) const;
     QString ofReply(const Event& event) const;
     QString ofEvent(const Event& event) const;
-    QString serversAfter(const Event& command) const;
-    QStringList clientsAfter(const Event& command) const;
-    QString staysLeader(ActorId leader) const;
-    QString savingTakes(const std::vector<ActorId>& servers, SimTime time) const;
     QString name(ActorId actor) const;
 
     const Trace& m_trace;

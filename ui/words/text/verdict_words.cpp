@@ -88,7 +88,7 @@ QString inMidSentence(QString sentence) {
 }
 
 QString filledClause(const Clause& clause, const MyIds& ids, const QString& quoted, std::size_t mostNamed,
-                     const Clause* continues = nullptr) {
+                     const Rewording& rewording = {}, const Clause* continues = nullptr) {
     ZAB_CHECK(isWellFormed(clause));
     const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
     QStringList names;
@@ -100,12 +100,14 @@ QString filledClause(const Clause& clause, const MyIds& ids, const QString& quot
         form = QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed once %2 had it on disk.");
     if (clause.id == ClauseId::BecauseLargerId && continues && continues->id == ClauseId::BecauseNewer)
         form = QT_TRANSLATE_NOOP("Verdict", "%2, and with a larger id than %1, which had the same history.");
+    if (const char* other = rewording ? rewording(clause.id) : nullptr) form = other;
     const QString pattern = QCoreApplication::translate("Verdict", form);
     const bool quotesInMiddle = continues && !pattern.startsWith(u'%' + QString::number(names.size() + 1));
     QString sentence = sentenceWith(pattern, names << (quotesInMiddle ? inMidSentence(quoted) : quoted));
     // A tail quotes the sentence without its period, which is one character in every language.
-    return clause.tail.empty() ? sentence
-                               : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed, &clause);
+    return clause.tail.empty()
+               ? sentence
+               : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed, rewording, &clause);
 }
 
 }  // namespace
@@ -152,8 +154,8 @@ QString sentenceWith(QString sentence, QStringList names) {
     return filled(sentence, names);
 }
 
-QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted) {
-    return filledClause(clause, ids, quoted, kMostNamedInSentence);
+QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted, const Rewording& rewording) {
+    return filledClause(clause, ids, quoted, kMostNamedInSentence, rewording);
 }
 
 QString verdictText(const Verdict& verdict, const MyIds& ids) {

@@ -10,10 +10,15 @@
 
 #include <QStringList>
 
+#include <functional>
+
 namespace zab {
 
+/// Returns another untranslated sentence for a clause, with the same places, or nullptr to keep the usual one.
+using Rewording = std::function<const char*(ClauseId)>;
+
 /// One sentence, as plain text. `quoted` fills the place after the clause's own values.
-QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted = {});
+QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted = {}, const Rewording& rewording = {});
 /// Whole sentences, as plain text: paths and data in it are a user's.
 QString verdictText(const Verdict& verdict, const MyIds& ids);
 QString badgeText(const Badge& badge, const MyIds& ids);

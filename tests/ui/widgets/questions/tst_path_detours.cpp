@@ -120,14 +120,15 @@ private slots:
         clickOn(powerOf(1));
         saveScreen();
         const QString result = caption();
-        QCOMPARE(result, "C1 began to connect. C1 is now connected to S1.");
+        QVERIFY2(result.startsWith("C1 began to connect. C1 is connected again, with a new session."),
+                 qPrintable(result));
         QVERIFY(hasPlayed && pictureTexts().contains("/job = C2"));
         QCOMPARE(pictureTexts().filter("OK"), QStringList());
         QCOMPARE(stage().geometry(), picture);
         QCOMPARE(button("run.next")->text(), "Resume the lesson");
         clickOn(powerOf(2));
         saveScreen();
-        QCOMPARE(caption(), "C2 crashed. C2's session has expired.");
+        QVERIFY2(caption().startsWith("C2 crashed. C2's session expired, so /job was deleted."), qPrintable(caption()));
         QVERIFY(!pictureTexts().contains("/job = C2"));
         click("run.back");
         QCOMPARE(caption(), result);
@@ -142,13 +143,33 @@ private slots:
         press(Qt::Key_Return);
         saveScreen();
         QVERIFY(!isInLesson() && shell().mode.layout().isQuiet);
-        QVERIFY2(caption().endsWith("got its reply."), qPrintable(caption()));
+        QVERIFY2(caption().contains("C1 created /a with the value “7”"), qPrintable(caption()));
     }
 
-    void aBranchShowsEverythingOnRequestAndOffThePath() {
+    void aResultSaysThatNoLeaderCanCome() {
+        beginAt("08-committed-survives.lab");
+        playAtFullSpeed();
+        clickPower(1);
+        QVERIFY2(caption().contains("No leader can be elected, because too few"), qPrintable(caption()));
+    }
+
+    void anOldReadKeepsItsReason() {
+        beginAt("11-old-reads.lab");
+        playAtFullSpeed();
+        goTo("C2 got 10");
+        shell().bench.lens.select(Selection::ofClient(ClientId{2}));
+        shell().show("details");
+        rest();
+        QVERIFY2(drawerText().contains("own tree, which lacked a newer committed write"), qPrintable(drawerText()));
+        shell().bench.client.execute(ClientCall{ClientId{3}, Request(OpCode::GetData, "/price")});
+        rest();
+        QVERIFY2(caption().contains("C3 read an old value of /price, “10”, because S1 lacked"), qPrintable(caption()));
+    }
+
+    void aBranchKeepsThePictureUntilShowEverything() {
         beginAt("05-majority-of-disks.lab");
         clickPower(3);
-        QVERIFY2(caption().startsWith("S3 crashed. A quorum has elected S2"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("S3 crashed. S2 took over from S3"), qPrintable(caption()));
         for (const bool isOn : {true, false}) {
             click("view.everything");
             QCOMPARE(stage().options().details.isEverything(), isOn);
@@ -157,11 +178,13 @@ private slots:
         }
         dropWindow();
         makeWindow();
-        trigger("lesson.5");
-        press(Qt::Key_Right);
-        clickPower(3);
-        QVERIFY(stage().options().details.isEverything() && shell().mode.layout().actionStrip);
-        QCOMPARE(caption(), "S3 crashed.");
+        trigger("lesson.8");
+        clickPower(1);
+        QVERIFY(!stage().options().details.isEverything() && shell().mode.layout().actionStrip);
+        QCOMPARE(shell().mode.layout().view, "logs");
+        QCOMPARE(caption(), "S1 crashed.");
+        click("view.everything");
+        QVERIFY(stage().options().details.isEverything());
     }
 
     void whyHidesNoLogEntryWithoutAMark() {
