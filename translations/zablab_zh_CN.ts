@@ -33438,10 +33438,6 @@ Screenshots: %1, saved in %2</source>
         <translation>真实的服务器不会报告自己的消息。时间线会显示已知的内容。</translation>
     </message>
     <message>
-        <source>%1 of %2 ACKs</source>
-        <translation>ACK：%1/%2</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
     </message>
@@ -34268,6 +34264,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>SNAP: %1 replaces its data with a snapshot from %2</source>
         <translation>SNAP：%1 用 %2 的快照替换数据</translation>
+    </message>
+    <message>
+        <source>%1, needs %2</source>
+        <translation>有 %1，需 %2</translation>
     </message>
 </context>
 <context>

@@ -95,11 +95,11 @@ private slots:
         QCOMPARE(std::ssize(ofUncommitted), 1);
     }
 
-    void aCountIsAlwaysOutOfAllVoters() {
+    void aCountIsOutOfAllVotersOrSaysWhatItNeeds() {
         const std::string lines = "fsync S1 S2 2s\nC1 create /a\nrun 50ms\n";
         for (const ViewKind kind : {ViewKind::Overview, ViewKind::Writes, ViewKind::All}) {
             const QString text = textOf(sceneOf(kind, servingAfter(4, lines, "acks"), kLargeSize));
-            QVERIFY2(text.contains(QRegularExpression("2( of |/)4")), qPrintable(text));
+            QVERIFY2(text.contains(QRegularExpression("2( of |/)4|2, needs 3")), qPrintable(text));
         }
         const tests::Moment voting = tests::momentAfter("servers 5\nstart S1 S2\nrun 1s\n");
         const QString text = textOf(sceneOf(ViewKind::Election, voting, {660, 400}));

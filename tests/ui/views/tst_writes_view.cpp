@@ -233,7 +233,7 @@ private slots:
                     return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid &&
                            thing.target.server == lamp->target.server;
                 }));
-                const QRegularExpression wanted(isOpen ? R"(ACKs|\d/\d)"
+                const QRegularExpression wanted(isOpen ? R"(needs|\d/\d)"
                                                        : "committed|done|refused");  // A narrow counter is brief.
                 QVERIFY2(counter.contains(wanted), whereIs(moment) + " " + counter.toUtf8());
                 if (!isOpen) continue;

@@ -13,8 +13,13 @@
 namespace zab {
 namespace {
 
-/// In full and in brief. During a reconfig, both server lists need their quorum.
-std::pair<QString, QString> ackCountWords(const AckCounter& counter, int voters, bool isRefused) {
+struct AckCountWords {
+    QString full, brief;
+    QString terse = brief;  ///< This lies between the two.
+};
+
+/// During a reconfig, both server lists need their quorum.
+AckCountWords ackCountWords(const AckCounter& counter, const ServerView& leader, bool isRefused) {
     const ProposalView& proposal = counter.proposal;
     if (counter.isCommitted && isRefused) return {ViewText::tr("refused"), ViewText::tr("refused")};
     if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
@@ -26,8 +31,9 @@ std::pair<QString, QString> ackCountWords(const AckCounter& counter, int voters,
         return {ViewText::tr("old list %1; new list %2").arg(words(old), words(next)),
                 acksAgainstQuorum(old) + QLatin1Char(' ') + acksAgainstQuorum(next)};
     }
-    const auto count = static_cast<int>(proposal.acks.size());
-    return {ViewText::tr("%1 of %2 ACKs").arg(count).arg(voters), QStringLiteral("%1/%2").arg(count).arg(voters)};
+    const int count = static_cast<int>(proposal.acks.size()), needed = leader.needed;
+    return {ViewText::tr("has %1, needs %2").arg(count).arg(needed),
+            QStringLiteral("%1/%2").arg(count).arg(leader.voters), ViewText::tr("%1, needs %2").arg(count).arg(needed)};
 }
 
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
@@ -37,7 +43,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     // A refused write takes a zxid too, but only its error is committed.
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
-    const auto [count, brief] = ackCountWords(counter, leader.voters, isRefused);
+    const auto [count, brief, terse] = ackCountWords(counter, leader, isRefused);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
@@ -65,7 +71,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };
     if (canvas.text(lineOf(room, 0.08, 1.05), {after(write), after(op), zxid, {}}, name) == 0)
         canvas.userText(lineOf(room, 0.08, 1.05), zxid, name);
-    canvas.text(lineOf(room, 1.1, 1.05), {count, brief, {}}, verdict);
+    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, brief, {}}, verdict);
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.

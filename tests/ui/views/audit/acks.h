@@ -45,8 +45,10 @@ inline void auditProposal(const Picture& p, const Item& head) {
     if (p.all("leader panel").size() < 2)
         head.equal<"only voters have a lamp">(voters, due, leader.counts.size() < p.cluster.servers.size());
     if (!open) return;
-    head.reads<"a proposal counts its ACKs out of all voters">(
-        R"((?:^|: )(\d+)(?: of |/)(\d+))", spell(open->acks.size(), leader.voters), !open->acks.empty());
+    head.reads<"a proposal counts its ACKs against the quorum">(
+        R"((?:^|: )(?:has )?(\d+), needs (\d+))", spell(open->acks.size(), leader.needed), !open->acks.empty());
+    head.reads<"a narrow proposal counts its ACKs out of all voters">(
+        R"((?:^|: )(\d+)/(\d+))", spell(open->acks.size(), leader.voters), !open->acks.empty());
     if (open->lists.size() != 2) return;
     const auto [old, oldNeeded] = open->lists[0];
     const auto [next, nextNeeded] = open->lists[1];

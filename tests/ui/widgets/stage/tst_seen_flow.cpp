@@ -45,7 +45,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"07-fourth-server", {{"^S1.*slow disk: 1 s", "^S2.*slow disk: 1 s"}}},
     {"08-committed-survives", {{"^S1.*create /paid", "^S2.*no link to S3.*no /paid"}}},
     {"09-no-answer",
-     {{"^S1.*1.2.*no /pizza", "^S3.*1 of 3 ACKs", "^-.*ACK 1.2.*ACK 1.2"},
+     {{"^S1.*1.2.*no /pizza", "^S3.*1, needs 2", "^-.*ACK 1.2.*ACK 1.2"},
       {"pizza..one", "^C1.*CONNECTIONLOSS"},
       {"^S2.*create /cola.not committed"}}},
     {"10-two-crowns",
