@@ -6169,10 +6169,6 @@
         <translation>TRUNC</translation>
     </message>
     <message>
-        <source>The leader tells a joining server to cut uncommitted writes off the end of its log.</source>
-        <translation>回滚同步：leader 让加入的服务器截掉日志末尾未提交的写入。</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
     </message>
@@ -6183,10 +6179,6 @@
     <message>
         <source>SNAP</source>
         <translation>SNAP</translation>
-    </message>
-    <message>
-        <source>The leader sends a joining server a snapshot, which replaces that server&apos;s tree.</source>
-        <translation>全量同步：leader 把快照发给加入的服务器，替换它的数据树。</translation>
     </message>
     <message>
         <source>LOOKING</source>
@@ -6527,6 +6519,14 @@
     <message>
         <source>ZAB&apos;s mode at startup, or after losing a leader: elect one, and make a quorum match its log.</source>
         <translation>集群启动时或失去 leader 后 ZAB 的工作模式：选出 leader，并让过半服务器与它的日志一致。</translation>
+    </message>
+    <message>
+        <source>The leader tells a joining server to cut uncommitted writes off the end of its log. TRUNC cannot cross epochs.</source>
+        <translation>回滚同步：leader 让加入的服务器截掉日志末尾未提交的写入。TRUNC 不能跨 epoch。</translation>
+    </message>
+    <message>
+        <source>The leader sends a joining server a snapshot, which replaces that server&apos;s tree. It does so if neither DIFF nor TRUNC can work.</source>
+        <translation>全量同步：leader 把快照发给加入的服务器，替换它的数据树。DIFF 和 TRUNC 都行不通时才这样做。</translation>
     </message>
 </context>
 <context>
@@ -6946,10 +6946,6 @@
     <message>
         <source>If the leader crashes, can a successful write be lost?</source>
         <translation>leader 崩溃了，已经写成功的数据会丢吗？</translation>
-    </message>
-    <message>
-        <source>The leader sends the missing writes (DIFF), or the whole tree if there are too many (SNAP). Any writes that the leader doesn&apos;t have are removed, either by truncating the log (TRUNC) or by replacing the tree.</source>
-        <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC），或随整棵数据树一起被替换。</translation>
     </message>
     <message>
         <source>No. Each server replies from its own tree, which may be behind. You are only guaranteed to see what you have already written or read in the same session.</source>
@@ -7846,6 +7842,10 @@
     <message>
         <source>To see the run behind a correction, paste its link from the table at the end into ZabLab.</source>
         <translation>想看某条勘误的依据，请把文末对应的链接粘贴到 ZabLab 中。</translation>
+    </message>
+    <message>
+        <source>The leader sends the missing writes (DIFF), or the whole tree if there are too many (SNAP). Any writes that the leader doesn&apos;t have are removed, by truncating the log (TRUNC). TRUNC cannot cross epochs, so if the leader has writes of a later epoch, it sends a SNAP instead.</source>
+        <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC）。TRUNC 不能跨 epoch，所以如果 leader 已有更晚 epoch 的写入，就改用 SNAP。</translation>
     </message>
 </context>
 <context>
@@ -19142,6 +19142,66 @@ Screenshots: %1, saved in %2</source>
         <source>This is the starting state.</source>
         <translation>这是初始状态。</translation>
     </message>
+    <message>
+        <source>All now have S1&apos;s history. S2 had writes of epoch 1 to drop, and of epoch 2 to get. TRUNC cannot cross epochs: it got a SNAP.</source>
+        <translation>现在三台都有 S1 的历史。S2 既要丢弃 epoch 1 的写入，又要补上 epoch 2 的写入。TRUNC 不能跨 epoch，所以用了 SNAP。</translation>
+    </message>
+    <message>
+        <source>Sequential consistency: all servers apply the writes in one order. A session may lag, but it never goes back.</source>
+        <translation>这就是顺序一致性：所有服务器按同一顺序应用写入。会话可能落后，但绝不会倒退。</translation>
+    </message>
+    <message>
+        <source>That one order also keeps each client&apos;s own writes in the order in which the client sent them.</source>
+        <translation>在这个统一的顺序里，同一客户端的写入也按它发送的先后排列。</translation>
+    </message>
+    <message>
+        <source>Step 1: C1 registers watches on /a and /b. S1 notes only who watches which path. The watcher itself stays in C1.</source>
+        <translation>第 1 步：C1 在 /a 和 /b 上注册监听。S1 只记下谁在监听哪个路径。Watcher 本身留在 C1。</translation>
+    </message>
+    <message>
+        <source>C1 gets its reply at once, because SendThread hands it to the main thread. So C1 sees the new /b before its watcher runs.</source>
+        <translation>C1 立刻得到应答，因为 SendThread 直接把它交给主线程。所以 Watcher 还没运行，C1 就已读到 /b 的新值。</translation>
+    </message>
+    <message>
+        <source>SendThread keeps sending heartbeats during a slow callback, so the session stays open.</source>
+        <translation>回调再慢，SendThread 也照常发送心跳，所以会话不会过期。</translation>
+    </message>
+    <message>
+        <source>This lock protects a printer, and each page is a write to it. A holder can freeze, as in a long garbage collection.</source>
+        <translation>这把锁保护着一台打印机，每一页都是对它的一次写入。持有者可能被冻结，比如遇到长时间的垃圾回收。</translation>
+    </message>
+    <message>
+        <source>Suppose that S1, C1 and C2 are cut off from the rest for a long time. What will C2 get from ZooKeeper?</source>
+        <translation>假设 S1、C1 和 C2 与其余服务器长时间隔开。C2 会从 ZooKeeper 得到什么？</translation>
+    </message>
+    <message>
+        <source>The old address&apos;s lease has not run out yet. Later, self-preservation would keep it too. Once the partition heals, the lists converge: eventual consistency.</source>
+        <translation>旧地址的租约还没有到期。再往后，自我保护机制也会留下它。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
+    </message>
+    <message>
+        <source>cZxid, the zxid that created /shops, is 1.4. It is printed in hexadecimal: 32 bits for the epoch, then 32 for the counter.</source>
+        <translation>cZxid 是创建 /shops 的 zxid，即 1.4。它以十六进制显示：高 32 位是 epoch，低 32 位是计数器。</translation>
+    </message>
+    <message>
+        <source>A server that is empty, or hundreds of writes behind, gets a snapshot, a copy of the whole tree: a SNAP.</source>
+        <translation>没有数据或落后几百个写入的服务器会收到快照，即整棵数据树的拷贝。这叫 SNAP（全量同步）。</translation>
+    </message>
+    <message>
+        <source>One more case. S2 logged 2.2 alone, and crashed. The new leader already has a write of epoch 3. Turn S2 on.</source>
+        <translation>还有一种情况。S2 独自记下了 2.2，然后崩溃了。新 leader 已经有 epoch 3 的写入。请启动 S2。</translation>
+    </message>
+    <message>
+        <source>S3 steps down and replays its whole log, even /tea and 1.4, which ends C2&apos;s session. No client sees that: S3 isn&apos;t serving.</source>
+        <translation>S3 退位，并重放整个日志，连 /tea 和结束 C2 会话的 1.4 也不例外。客户端看不到这些：S3 已停止服务。</translation>
+    </message>
+    <message>
+        <source>S2 had to drop 2.2 and get 3.1. Many books say TRUNC, but in today&apos;s ZooKeeper, TRUNC cannot cross epochs. So S2 got a SNAP.</source>
+        <translation>S2 要丢掉 2.2、补上 3.1。许多书上说用 TRUNC，但在如今的 ZooKeeper 中，TRUNC 不能跨 epoch，所以 S2 收到了 SNAP。</translation>
+    </message>
+    <message>
+        <source>Is a server&apos;s last write in the leader&apos;s log? Then DIFF. If not, does that log reach a later epoch? Then SNAP. If not, TRUNC.</source>
+        <translation>服务器的最后一个写入在 leader 的日志里吗？在，就用 DIFF。不在，再看那份日志是否已到更晚的 epoch：是，就用 SNAP；否则用 TRUNC。</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>
@@ -27277,6 +27337,10 @@ Screenshots: %1, saved in %2</source>
         <source>In zkCli, write: %1</source>
         <translation>在 zkCli 中应写作：%1</translation>
     </message>
+    <message>
+        <source>/zookeeper is ZooKeeper&apos;s own znode, which the tree leaves out.</source>
+        <translation>/zookeeper 是 ZooKeeper 自己的 znode，图中的树没有画出它。</translation>
+    </message>
 </context>
 <context>
     <name>Topic</name>
@@ -34258,6 +34322,14 @@ Screenshots: %1, saved in %2</source>
         <translation>未应用</translation>
     </message>
     <message>
+        <source>list: empty</source>
+        <translation>列表：空</translation>
+    </message>
+    <message>
+        <source>Resource: %1</source>
+        <translation>资源：%1</translation>
+    </message>
+    <message>
         <source>SNAP: %1 replaced its data with a snapshot from %2</source>
         <translation>SNAP：%1 已用 %2 的快照替换了数据</translation>
     </message>
@@ -39440,6 +39512,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>Or press Enter again to try your own.</source>
         <translation>或再按一次回车，试试你自己的命令。</translation>
+    </message>
+    <message>
+        <source>That znode would stay after its client has gone. Which flag makes it ephemeral?</source>
+        <translation>客户端离开后，这个 znode 还会留着。哪个选项能让它成为临时节点？</translation>
     </message>
 </context>
 <context>

@@ -41,7 +41,7 @@ class Screenshots(Case):
         self.assertEqual(self.picture(words, 0.7), self.picture(words, 0))
 
     def test_everything_changes_only_a_lesson_that_leaves_details_out(self):
-        for lesson, pictures in [("#lesson=5&step=1", 2), ("#lesson=3&step=1", 1)]:
+        for lesson, pictures in [("#lesson=5&step=1", 2), ("#lesson=7&step=1", 1)]:
             self.assertEqual(len({self.picture([lesson, *more], 0) for more in ([], ["--everything"])}), pictures)
 
 

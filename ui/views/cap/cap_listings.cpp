@@ -51,6 +51,7 @@ std::string_view CapListings::commonPort() const {
 bool CapListings::draw(Canvas& canvas, ServerId server, QRectF row) const {
     const auto own = m_lists.find(server);
     if (own == m_lists.end()) return false;
+    if (own->second.empty()) return canvas.text(row, {ViewText::tr("list: empty"), {}}, {TextSize::Small}) > 0;
     const std::size_t port = commonPort().size();
     std::vector<ListingChip> chips;
     chips.reserve(own->second.size());

@@ -53,7 +53,11 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
     const auto write = [&](const QString& words, const Type& type) {
         rest.setLeft(rest.left() + canvas.text(rest, {words, {}}, type) + (isWide ? 3 : 1));
     };
-    write(isWide ? ViewText::tr("Protected resource") : ViewText::tr("Resource"), {size, FontRole::Strong});
+    // The lock's name says what it protects, as in /locks/printer.
+    const QString name = QString::fromStdString(recipe.path).section(u'/', -1);
+    const QString named = ViewText::tr("Resource: %1").arg(name);
+    const bool hasRoomForName = isWide && canvas.widthOf(named, {size, FontRole::Strong}) < box.width() / 4;
+    write(hasRoomForName ? named : ViewText::tr("Resource"), {size, FontRole::Strong});
     if (hasToken) write(token, {size});
     write(counts, {isWide ? TextSize::Body : size, FontRole::Body, Qt::AlignRight});
 }

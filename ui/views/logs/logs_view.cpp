@@ -5,6 +5,7 @@
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/log_epochs.h"
 #include "ui/views/roster/request_lines.h"
+#include "ui/words/glossary/glossary.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -53,7 +54,10 @@ void drawRecoveryTag(Canvas& canvas, const ViewInput& in, const LogRow& row, con
     if (row.recovery.mode == SyncMode::None || !in.shows(Detail::Sync)) return;
     const double height = std::min(1.5, room.height());
     const QRectF tag = lineOf(room, (room.height() - height) / 2, height);
-    canvas.begin(keyOf("recovery of", row.server->id.value), {}, tag);
+    const std::string term = QString::fromLatin1(syncName(row.recovery.mode).data()).toLower().toStdString();
+    canvas.begin(keyOf("recovery of", row.server->id.value),
+                 {.kind = HitKind::Term, .server = row.server->id, .path = term}, tag);
+    canvas.describe(recoverySentenceOf(row, in.cluster.myIds), termNamed(term)->definition());
     canvas.box(tag, canvas.solid(Ink::Text, Ink::Surface), Edge::Thin, 0.3);
     canvas.text(tag, {recoveryWordOf(row, in.cluster.myIds), QString::fromLatin1(syncName(row.recovery.mode).data())},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});

@@ -95,6 +95,7 @@ std::pair<QString, QString> watchBandRule(WatchBand band) {
 }  // namespace
 
 // A lesson asks whether a watch fires again, so there it is shown as spent only after the next question.
+// The lesson about a client's threads shows that at once, because the client's own card does.
 SpentWatches spentWatchesOf(const ViewInput& in) {
     std::map<std::tuple<std::string, ClientId, WatchBand>, const Event*> fired;
     EventId answered = kNoEvent;
@@ -107,12 +108,15 @@ SpentWatches spentWatchesOf(const ViewInput& in) {
         const bool isOfChildren = fields::Watch{e}.type() == WatchEventType::NodeChildrenChanged;
         fired[{in.trace.text(e.text), e.peer.client(), isOfChildren ? WatchBand::Child : WatchBand::Data}] = &e;
     }
+    const bool showsThreads = in.isPlain() && in.shows(Detail::Threads);
     SpentWatches spent;
     for (const auto& [key, e] : fired) {
         const auto& [path, id, band] = key;
         const ClientView* client = clientIn(in.cluster, id);
         const ServerView* server = client && client->connected ? in.server(client->server) : nullptr;
-        if (!server || client->session != fields::Watch{*e}.session() || (isLesson && e->id > answered)) continue;
+        if (!server || client->session != fields::Watch{*e}.session() ||
+            (isLesson && !showsThreads && e->id > answered))
+            continue;
         const WatchView* again = watchAt(*server, path, band == WatchBand::Child);
         if (again && std::ranges::count(again->sessions, client->session) > 0) continue;
         Watchers& watchers = spent[path];

@@ -249,7 +249,8 @@ void LessonTerminal::enter() {
 QList<TerminalLine> LessonTerminal::helpFor(const QString& line,
                                             const std::optional<zkcli::Invocation>& invocation) const {
     using Kind = TerminalLine::Kind;
-    const std::string invited = isInvited() ? zkcli::lineOf(*wanted()) : std::string();
+    const Command* next = isInvited() ? wanted() : awaited();
+    const std::string invited = next ? zkcli::lineOf(*next) : std::string();
     const QString advice = zkCliAdviceOn(line);
     const bool isValid = invocation && invocation->kind != zkcli::Invocation::Kind::Invalid;
     const bool isDoubtful = !advice.isEmpty() || zkcli::isSlipOf(line.toStdString(), invited);
@@ -258,7 +259,14 @@ QList<TerminalLine> LessonTerminal::helpFor(const QString& line,
     if (!advice.isEmpty()) help.push_back({advice, Kind::Error});
     else if (!invocation) help.push_back({tr("Commands: create ls get set stat delete close"), Kind::Error});
     else if (!isValid) help.push_back({engineSentence(invocation->remarks.back()), Kind::Error});
-    if (const QString command = QString::fromStdString(invited); !advice.endsWith(command))
+    const QString command = QString::fromStdString(invited);
+    // A student who has to compose the command is told what is missing, and not the whole answer.
+    const bool lacksEphemeral = isValid && invited.starts_with("create -e ") && !line.contains(QLatin1String("-e")) &&
+                                !m_shell.part<CaptionBar>().caption().contains(command);
+    if (lacksEphemeral)
+        help.push_back(
+            {tr("That znode would stay after its client has gone. Which flag makes it ephemeral?"), Kind::Named});
+    else if (!command.isEmpty() && !advice.endsWith(command))
         help.push_back({tr("To go on, type: %1").arg(command), Kind::Named});
     if (isValid) help.push_back({tr("Or press Enter again to try your own."), Kind::Note});
     return help;

@@ -27,6 +27,9 @@ QList<TerminalLine> terminalLines(const zkcli::Transcript& transcript, const QSt
     for (const zkcli::Printed& printed : transcript.reply)
         for (const QString& line : engineSentence(printed.text).left(kLongestReply).split(u'\n'))
             lines.push_back({line, kindOfPrinted(printed, line, caption)});
+    if (transcript.line == "ls /")
+        lines.push_back(
+            {TerminalText::tr("/zookeeper is ZooKeeper's own znode, which the tree leaves out."), Kind::Note});
     const bool namesThread = caption.contains(QLatin1String("EventThread"));
     const bool namesEvent = namesThread || caption.contains(QLatin1String("WatchedEvent"));
     // Each client has a zkCli of its own, so the output of the one that typed stays together.
