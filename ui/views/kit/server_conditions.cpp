@@ -57,9 +57,14 @@ std::vector<ServerCondition> conditionsOf(const ViewInput& in, const ServerView&
     if (!server.member) add(ViewText::tr("not a member"), Ink::LineStrong);
     else if (listsDiffer) conditions.push_back(listCondition(server, in.cluster.myIds));
     if (in.shows(Detail::Sync)) add(obstacleWord(in.cluster, server), Ink::Down, {}, "warning");
-    if (server.slowDisk.us > 0)
-        add(ViewText::tr("slow disk: %1").arg(durationText(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"),
+    if (server.slowDisk.us > 0) {
+        // If all disks are slow, only their times tell them apart.
+        const bool areAllSlow =
+            std::ranges::all_of(in.cluster.servers, [](const ServerView& one) { return one.slowDisk.us > 0; });
+        const QString time = durationText(server.slowDisk);
+        add(ViewText::tr("slow disk: %1").arg(time), Ink::Looking, areAllSlow ? time : ViewText::tr("slow disk"),
             "disk");
+    }
     const bool isBetweenRoles =
         server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving;
     if (isBetweenRoles && !onlyLeads && in.shows(Detail::Sync))

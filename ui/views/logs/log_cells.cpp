@@ -3,6 +3,7 @@
 
 #include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/session_time.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/real_words.h"
 #include "ui/words/text/stage_words.h"
@@ -81,8 +82,9 @@ void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, E
         return !server.log.empty() && server.log.back().zxid > entry.zxid;
     });
     Tone tone = toneOf(canvas, state, entryInk(in, entry.zxid));
-    // What a caption outlines must be the only outline.
-    if (isNewest && in.options.evidence.empty() && in.options.highlights.empty()) tone.edge = canvas.color(Ink::Text);
+    // What a caption outlines must be the only outline, and a question may ask which log is the newest.
+    if (isNewest && !isQuestionOpen(in) && in.options.evidence.empty() && in.options.highlights.empty())
+        tone.edge = canvas.color(Ink::Text);
     canvas.box(cell, tone, Edge::Normal, 0.45);
     const bool isShortLog =
         std::ranges::all_of(in.cluster.servers, [](const auto& one) { return one.log.size() <= 2; });
@@ -223,7 +225,8 @@ LogContent logContentOf(const ClusterView& cluster, const LogRow& row, const Log
                : LogContent::Nothing;
 }
 
-void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last, const QRectF& bar) {
+void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, const LogColumn& column, const QRectF& bar) {
+    const Zxid last = column.last;
     canvas.begin(keyOf("folded entries", row.server->id.value, first.value), {}, bar);
     canvas.box(bar, {canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), canvas.color(Ink::Text)}, Edge::Thin,
                0.45);
@@ -233,6 +236,13 @@ void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last,
     const QString words = count           ? ViewText::tr("%n more entries", nullptr, static_cast<int>(*count))
                           : row.isPartial ? ViewText::tr("other entries")
                                           : ViewText::tr("older entries");
+    const std::vector<LogCell>& log = row.server->log;
+    const auto after = std::ranges::upper_bound(log, last, {}, &LogCell::zxid);
+    if (column.hidesEnd && after != log.begin() && std::prev(after)->zxid >= first) {
+        const QString zxid = zxidWord(std::prev(after)->zxid);
+        canvas.text(bar, {dots + zxid, zxid, dots}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+        return;
+    }
     if (canvas.widthOf(words, type) <= bar.width() - 0.4 || bar.height() < 2 * kEntryLine) {
         canvas.text(bar.adjusted(0.2, 0, -0.2, 0), {words, number, dots}, type);
         return;
@@ -290,13 +300,16 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
     for (std::size_t end = columns.size(), first = 0; end > 0; end = first) {
         const LogColumn& last = columns[first = end - 1];
         const LogContent content = logContentOf(in.cluster, row, last);
-        while (!isSingleEntry(content) && first > 0 && logContentOf(in.cluster, row, columns[first - 1]) == content)
-            --first;
+        const auto joins = [&](const LogColumn& before) {
+            return logContentOf(in.cluster, row, before) == content &&
+                   !(content == LogContent::Folded && before.hidesEnd);
+        };
+        while (!isSingleEntry(content) && first > 0 && joins(columns[first - 1])) --first;
         const QRectF box(columns[first].left, lane.top, last.right - columns[first].left, lane.height);
         if (isSingleEntry(content)) {
             drawSingleColumn(canvas, in, row, last.first, box, lane.leaderY);
         } else if (content == LogContent::Folded) {
-            drawFoldedEntries(canvas, row, columns[first].first, last.last, box);
+            drawFoldedEntries(canvas, row, columns[first].first, last, box);
         } else if (content == LogContent::FoldedCopies) {
             canvas.begin(keyOf("folded copies", row.server->id.value, columns[first].first.value), {}, box);
             canvas.box(box, canvas.plain(), Edge::Dashed, 0.45);

@@ -40,16 +40,25 @@ std::vector<Zxid> rankedZxidsOf(const ViewInput& in, const std::vector<LogRow>& 
     return zxids;
 }
 
-std::vector<LogColumn> columnsForZxids(const std::set<Zxid>& zxids, const std::vector<LogRow>& rows, Epoch leading) {
+/// `ends` has the ends of logs that a fold is to name. A fold stops with the epoch of such an end, so that each row
+/// also says how far it has that epoch.
+std::vector<LogColumn> columnsForZxids(const std::set<Zxid>& zxids, const std::vector<LogRow>& rows,
+                                       const std::set<Zxid>& ends, Epoch leading) {
     std::vector<LogColumn> columns;
     Zxid next{1};
+    const auto hidesEndUpTo = [&](Zxid last) {
+        return ends.lower_bound(next) != ends.upper_bound(last) && next <= last;
+    };
     const auto foldUpTo = [&](Zxid last) {
         const bool isInsideEpoch = !columns.empty() && next <= last && next.epoch() == last.epoch();
         const auto hasSome = [&](const LogRow& row) { return row.countOf(next, last) != 0; };
         if (isInsideEpoch || std::ranges::any_of(rows, hasSome))
-            columns.push_back({LogColumn::Kind::Folded, next, last});
+            columns.push_back({LogColumn::Kind::Folded, next, last, hidesEndUpTo(last)});
+        next = last.next();
     };
     for (const Zxid zxid : zxids) {
+        if (hidesEndUpTo(zxid.previous()) && ends.lower_bound(next)->epoch() < zxid.epoch())
+            foldUpTo(Zxid::make(ends.lower_bound(next)->epoch() + 1, 0).previous());
         foldUpTo(zxid.previous());
         columns.push_back({LogColumn::Kind::Entry, zxid, zxid});
         next = zxid.next();
@@ -77,8 +86,15 @@ std::vector<LogColumn> logColumnsOf(const ViewInput& in, const std::vector<LogRo
     constexpr std::size_t kFewColumns = 5;
     const bool hasEmptyEpoch = in.shows(Detail::Epochs) && (!in.isPlain() || most >= kFewColumns);
     std::vector<LogColumn> columns;
+    std::set<Zxid> ends;
+    for (const LogRow& row : rows)
+        if (in.isPlain() && in.shows(Detail::Zxids) && !row.server->log.empty())
+            ends.insert(row.server->log.back().zxid);
     for (; !zxids.empty(); zxids.pop_back()) {
-        columns = columnsForZxids({zxids.begin(), zxids.end()}, rows, hasEmptyEpoch ? in.cluster.epoch : 0);
+        const std::set<Zxid> shown(zxids.begin(), zxids.end());
+        columns = columnsForZxids(shown, rows, ends, hasEmptyEpoch ? in.cluster.epoch : 0);
+        if (ends.contains(zxids.back()) && entryWidthFor(columns, right - left) < leastWidth)
+            columns = columnsForZxids(shown, rows, ends, 0);
         if (entryWidthFor(columns, right - left) >= leastWidth) break;
     }
     const double width = std::min(std::max(kWidestLogColumn, leastWidth), entryWidthFor(columns, right - left));

@@ -16,6 +16,8 @@ struct LogColumn {
     };
     Kind kind = Kind::Entry;
     Zxid first, last;
+    /// A log ends in this fold. A lesson compares the logs by their ends, so each row names its last entry in it.
+    bool hidesEnd = false;
     double left = 0, right = 0;
 };
 
