@@ -146,7 +146,7 @@ addEventListener("click", event => {
 });
 addEventListener("keydown", event => {
   if (!slides.length || event.ctrlKey || event.altKey || event.metaKey || (event.key === " " && event.target.closest("button, summary, a"))) return;
-  if (/^[1-4]$/.test(event.key)) choose(event.key - 1);
+  if (/^[1-6]$/.test(event.key)) choose(event.key - 1);
   else if (keys[event.key]) act(keys[event.key]);
   else return;
   event.preventDefault();

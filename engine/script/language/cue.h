@@ -13,7 +13,8 @@ namespace zab {
 
 /// An answer to the question before it.
 struct Option {
-    static constexpr std::size_t kLeast = 2, kMost = 4;
+    /// Six options have room only if each is a name, such as "S1". ZabLab suggests no more than the usual number.
+    static constexpr std::size_t kLeast = 2, kUsual = 4, kMost = 6;
     std::string text;
     std::string belief;  ///< what leads to it, if its author takes it for wrong
     Expect holds;        ///< at the reveal; without conditions: if no other option does

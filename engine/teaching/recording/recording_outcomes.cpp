@@ -76,12 +76,12 @@ private:
     void leader() {
         std::vector<ServerId> candidates;
         for (const Lab* lab : {&m_revealed, &m_asked})
-            if (const ServerId leads = script::leaderOf(lab->world())) addUpTo(candidates, Option::kMost - 1, leads);
+            if (const ServerId leads = script::leaderOf(lab->world())) addUpTo(candidates, Option::kUsual - 1, leads);
         for (auto server = m_after.servers.rbegin(); server != m_after.servers.rend(); ++server)
-            if (!server->observer) addUpTo(candidates, Option::kMost - 1, server->id);
+            if (!server->observer) addUpTo(candidates, Option::kUsual - 1, server->id);
         std::ranges::sort(candidates, {}, &ServerId::value);
         std::vector<Choice> choices;
-        choices.reserve(Option::kMost);
+        choices.reserve(Option::kUsual);
         for (const ServerId server : candidates)
             choices.push_back(choice(server, "leader " + m_asked.scenario().ensemble.myIds.name(server)));
         choices.push_back(choice(say::outcomeNobody, "no leader"));
@@ -145,7 +145,7 @@ private:
         if (!isChain(recipe.kind)) return;
         const auto isHolding = [](const RecipePartView& part) { return part.state == RecipeState::Holding; };
         const bool several = std::ranges::count_if(recipe.parts, isHolding) > 1;
-        const std::size_t most = Option::kMost - (several ? 2 : 1);
+        const std::size_t most = Option::kUsual - (several ? 2 : 1);
         std::vector<ClientId> candidates;
         for (const RecipePartView& part : recipe.parts)
             if (isHolding(part)) addUpTo(candidates, most, part.client);
@@ -155,11 +155,11 @@ private:
         std::ranges::sort(candidates, {}, &ClientId::value);
         const std::string held = "holder " + pathWords(recipe.path);
         std::vector<Choice> choices;
-        choices.reserve(Option::kMost);
+        choices.reserve(Option::kUsual);
         for (const ClientId client : candidates)
             choices.push_back(choice(actorWords(client), std::string(held).append(" ").append(actorWords(client))));
         choices.push_back(choice(say::outcomeNobody, "no " + held));
-        if (choices.size() < Option::kMost && candidates.size() > 1)
+        if (choices.size() < Option::kUsual && candidates.size() > 1)
             choices.push_back(choice(say::outcomeSeveral, "otherwise"));
         offer(
             held,
@@ -189,10 +189,10 @@ private:
             if (came(type)) addUpTo(types, 1, type);
         for (const WatchEventType type : {isGetChildren(op) ? NodeChildrenChanged : NodeDataChanged, NodeDeleted,
                                           op == OpCode::Exists ? NodeCreated : NodeDeleted})
-            if (!came(type)) addUpTo(types, Option::kMost - 1, type);
+            if (!came(type)) addUpTo(types, Option::kUsual - 1, type);
         std::ranges::sort(types);
         std::vector<Choice> choices;
-        choices.reserve(Option::kMost);
+        choices.reserve(Option::kUsual);
         for (const WatchEventType type : types)
             choices.push_back(choice(say::outcomeIsCalled(watchEventName(type)), called(type)));
         choices.push_back(choice(say::outcomeIsNotCalled, "otherwise"));

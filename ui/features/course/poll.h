@@ -19,7 +19,7 @@ class Poll : public QObject {
 
 public:
     static constexpr int kMostHands = 9999;
-    static constexpr std::size_t kMostOptions = 4;
+    static constexpr std::size_t kMostOptions = 6;
 
     Poll(LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
 

@@ -34,7 +34,7 @@ QRect takeTop(QRect& area, int height) {
 
 void placeOptions(const ClassParts& parts, const QRect& area, ClassLayout& layout) {
     const int gap = parts.textPixels / 4, height = heightOfOptionRow(parts);
-    const int columns = area.height() > height ? 2 : parts.options;
+    const int columns = area.height() > height ? (parts.options + 1) / 2 : parts.options;
     for (int i = 0; i < parts.options; ++i) {
         const int width = (area.width() + gap) / columns;
         layout.options.at(static_cast<std::size_t>(i)) = {

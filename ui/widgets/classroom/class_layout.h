@@ -2,6 +2,8 @@
 // Where each part of the class window goes.
 #pragma once
 
+#include "engine/script/language/cue.h"
+
 #include <QRect>
 
 #include <array>
@@ -26,7 +28,7 @@ struct ClassLayout {
         QRect heading, picture, caption;
     };
     std::array<Branch, 2> branches;
-    std::array<QRect, 4> options;
+    std::array<QRect, Option::kMost> options;
     QRect goal, side, bottom, message, heading, caption, clock;
 };
 

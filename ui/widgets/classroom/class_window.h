@@ -73,7 +73,7 @@ private:
     const GoalBar& m_goalBar;
     ClassSheets m_sheets;
     std::array<Branch, 2> m_branches;  ///< The active branch comes first, whichever side it is on.
-    std::array<OptionTile*, 4> m_options{};
+    std::array<OptionTile*, Option::kMost> m_options{};
     CaptionLabel *m_goal, *m_message, *m_heading, *m_caption, *m_clock;
     WidgetMirror *m_side, *m_bottom, *m_sheet;
     Cover* m_cover;

@@ -11,21 +11,33 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
-#include <QHBoxLayout>
+#include <QGridLayout>
 #include <QSpinBox>
 
 namespace zab {
+namespace {
+
+/// Short options share their rows, which leaves more of a phone to the picture.
+int columnsOfStacked(const Question* question) {
+    if (!question) return 1;
+    const auto longest = std::ranges::max(question->choices, {}, [](const auto& one) { return one.text.size(); });
+    constexpr std::size_t kBytesOfName = 9, kBytesOfFewWords = 14;
+    if (question->choices.size() > Option::kUsual && longest.text.size() <= kBytesOfName) return 3;
+    return longest.text.size() <= kBytesOfFewWords || question->choices.size() > Option::kUsual ? 2 : 1;
+}
+
+}  // namespace
 
 OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMode& study)
     : m_shell(shell), m_poll(poll), m_actions(actions), m_study(study), m_help((new FrameButton)->withWidth(5)) {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* row = new QHBoxLayout(this);
+    auto* row = new QGridLayout(this);
     row->setContentsMargins({});
     row->setSpacing(8);
     std::vector<QSpinBox*> fields;
     for (int number = 1; number <= static_cast<int>(Poll::kMostOptions); ++number) {
         OptionTile* tile = m_tiles.emplace_back(new OptionTile(shell.bench.appearance, number));
-        row->addWidget(tile, 1);
+        row->addWidget(tile, 0, number - 1);
         fields.push_back(&tile->hands());
         connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)),
                 &QAction::trigger);
@@ -35,7 +47,7 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
     keepsPlace.setRetainSizeWhenHidden(true);
     m_help->setSizePolicy(keepsPlace);
     m_help->setObjectName(QStringLiteral("questionHelp"));
-    row->addWidget(m_help);
+    row->addWidget(m_help, 0, static_cast<int>(m_tiles.size()));
     connect(m_help, &QToolButton::clicked, this,
             [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
 
@@ -65,12 +77,22 @@ void OptionRow::refresh() {
 // Stacked options are high enough for a finger, and for two lines.
 void OptionRow::arrange() {
     const WindowLayout& window = m_shell.mode.layout();
-    auto* box = static_cast<QBoxLayout*>(layout());
-    box->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    box->setSpacing(window.isUpright ? 5 : 8);
-    if (!window.isUpright || !m_poll.question()) return;
-    const auto options = static_cast<int>(m_poll.question()->choices.size());
-    setFixedHeight(options * (window.textPixels * 16 / 5 + box->spacing()) + m_help->sizeHint().height());
+    auto* grid = static_cast<QGridLayout*>(layout());
+    const int options = m_poll.question() ? static_cast<int>(m_poll.question()->choices.size()) : 0;
+    const int columns = window.isUpright ? columnsOfStacked(m_poll.question()) : static_cast<int>(m_tiles.size());
+    const int rows = (options + columns - 1) / columns;
+    grid->setSpacing(window.isUpright ? 5 : 8);
+    if (window.isUpright && options > 0)
+        setFixedHeight(rows * (window.textPixels * 16 / 5 + grid->spacing()) + m_help->sizeHint().height());
+    const std::tuple arrangement(window.isUpright, columns, options);
+    if (std::exchange(m_arrangement, arrangement) == arrangement) return;
+    for (int i = 0; i < std::ssize(m_tiles); ++i) {
+        grid->addWidget(m_tiles[static_cast<std::size_t>(i)], i / columns, i % columns);
+        grid->setColumnStretch(i, i < std::min(columns, options) ? 1 : 0);
+        grid->setRowStretch(i, i < std::max(rows, 1) ? 1 : 0);
+    }
+    if (window.isUpright) grid->addWidget(m_help, static_cast<int>(m_tiles.size()), 0, 1, columns, Qt::AlignLeft);
+    else grid->addWidget(m_help, 0, columns);
 }
 
 void OptionRow::showTile(std::size_t option) {

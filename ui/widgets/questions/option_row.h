@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include <tuple>
 #include <vector>
 
 namespace zab {
@@ -43,6 +44,8 @@ private:
     HandCount* m_count = nullptr;
     FrameButton* m_help;
     QString m_announced;
+    std::tuple<bool, int, int> m_arrangement{false, 0,
+                                             0};  ///< whether the tiles are stacked, their columns and their number
 };
 
 }  // namespace zab

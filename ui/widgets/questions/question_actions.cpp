@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/question_actions.h"
 
+#include "engine/core/base/find.h"
 #include "engine/teaching/quiz/quiz.h"
 #include "ui/features/course/poll.h"
 #include "ui/widgets/playback/announcer.h"
@@ -65,19 +66,44 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
                     client.seek(poll.question()->askedStep);
                     poll.voteAgain();
                 });
-    for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
-        const auto isOffered = [&poll, i] {
-            return (poll.takesVotes() || poll.isRevealed()) && i < poll.question()->choices.size();
-        };
-        actions.add({.id = "question.option" + std::to_string(i + 1),
-                     .label = [i] { return tr("Choose option %1").arg(i + 1); },
-                     .keys = std::to_string(i + 1),
-                     .isEnabled = isOffered,
-                     .isSearchable = false},
-                    [this, i] { choose(i); });
-    }
+    offerOptions();
     connect(&poll, &Poll::changed, this, &QuestionActions::followPoll);
     connect(&shell, &Shell::refreshed, this, &QuestionActions::showMessage);
+}
+
+void QuestionActions::offerOptions() {
+    for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
+        const auto isOffered = [this, i] {
+            return (m_poll.takesVotes() || m_poll.isRevealed()) && i < m_poll.question()->choices.size();
+        };
+        m_shell.actions.add({.id = "question.option" + std::to_string(i + 1),
+                             .label = [i] { return tr("Choose option %1").arg(i + 1); },
+                             .keys = std::to_string(i + 1),
+                             .isEnabled = isOffered,
+                             .isSearchable = false},
+                            [this, i] { choose(i); });
+    }
+    m_shell.part<TwinStages>().stage().setAnswerTaker([this](const HitTarget& target) {
+        const std::optional<std::size_t> option = m_poll.takesVotes() ? optionAt(target) : std::nullopt;
+        if (option) choose(*option);
+        return option.has_value();
+    });
+}
+
+// An option is a thing in the picture if its whole text is the name of that thing.
+std::optional<std::size_t> QuestionActions::optionAt(const HitTarget& target) const {
+    std::vector<std::string> names;
+    if (target.kind == HitKind::LogCell) names.push_back(toString(target.zxid));
+    // A write in flight stands in the same column as its entries.
+    const std::vector<PacketView>& packets = m_shell.bench.feed.view()->packets;
+    if (const PacketView* packet = findBy(packets, target.sequence, &PacketView::sequence);
+        packet && target.kind == HitKind::Packet)
+        names.push_back(toString(packet->zxid));
+    if (target.client) names.push_back(toString(target.client));
+    else if (target.server && !target.other) names.push_back(m_shell.bench.feed.myIds().name(target.server));
+    const std::vector<Question::Choice>& choices = m_poll.question()->choices;
+    const auto found = std::ranges::find_first_of(choices, names, {}, &Question::Choice::text);
+    return found == choices.end() ? std::nullopt : std::optional<std::size_t>(found - choices.begin());
 }
 
 bool QuestionActions::isAtAnswer() const {

@@ -13,6 +13,7 @@ namespace zab {
 class Poll;
 class Shell;
 class StudyMode;
+struct HitTarget;
 
 class QuestionActions : public QObject {
     Q_OBJECT
@@ -26,6 +27,8 @@ public:
     std::optional<std::size_t> discussedOption() const;
 
 private:
+    void offerOptions();
+    std::optional<std::size_t> optionAt(const HitTarget& target) const;
     bool isAtAnswer() const;
     std::optional<std::size_t> optionToTry() const;
     void followPoll();

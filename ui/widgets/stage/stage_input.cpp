@@ -100,6 +100,10 @@ void StageView::Private::scrollSequence(EventId start) {
 // The thing is a copy, because a signal may rebuild the scene that it is from.
 void StageView::Private::press(ShapeGroup thing) {
     if (thing.command) return emit q->commandRequested(*thing.command);
+    if (takesAnswer(thing.target)) {
+        pressed = {};  // The second half of a double click must not act on the thing.
+        return;
+    }
     if (thing.target.kind == HitKind::Menu) {
         QMenu* menu = q->menuFor(thing.target);
         menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -131,6 +135,8 @@ void StageView::Private::press(ShapeGroup thing) {
     if (options.picksSenders && (isIdleClient || isZnodeOfTree)) emit q->senderPicked(thing.target);
     else if (!isOtherRecipe) emit q->inspectRequested(thing.target);
 }
+
+void StageView::setAnswerTaker(std::function<bool(const HitTarget&)> answer) { d->takesAnswer = std::move(answer); }
 
 void StageView::mousePressEvent(QMouseEvent* e) {
     if (!d->view || e->button() != Qt::LeftButton) return QWidget::mousePressEvent(e);

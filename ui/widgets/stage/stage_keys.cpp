@@ -111,6 +111,7 @@ void StageView::keyPressEvent(QKeyEvent* e) {
     const bool isPressable = Private::isButton(kind) || kind == HitKind::Scroll || kind == HitKind::Toggle ||
                              kind == HitKind::Variant || kind == HitKind::Property;
     if (thing && (thing->command || isPressable)) return d->press(*thing);
+    if (d->takesAnswer(HitTarget(d->options.selected))) return;
     QContextMenuEvent menu(QContextMenuEvent::Keyboard, rect().center(), mapToGlobal(rect().center()));
     contextMenuEvent(&menu);
 }

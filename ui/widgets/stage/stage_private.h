@@ -79,6 +79,7 @@ struct StageView::Private {
     void scrollSequence(EventId start);
     /// Does what a click on the thing does.
     void press(ShapeGroup thing);
+    std::function<bool(const HitTarget&)> takesAnswer = [](const HitTarget&) { return false; };
     /// Selects the target for the whole window.
     void choose(const HitTarget& target);
     void panTree(QPointF pan);

@@ -12,6 +12,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -53,6 +54,8 @@ public:
     /// What the rest of the window has selected; emits nothing.
     void setSelection(const HitTarget& target);
     HitTarget selection() const;
+    /// `answer` gets each click on a thing that has no command. If it returns true, the click does nothing else.
+    void setAnswerTaker(std::function<bool(const HitTarget&)> answer);
     /// The next drag draws a partition line, wherever it starts, and a click moves a card to the other side.
     void setPartitionMode(bool on);
     bool partitionMode() const;

@@ -121,7 +121,7 @@ private slots:
     }
 
     void thePlaceOfAnOptionTellsNothing() {
-        std::array<int, Option::kMost> rightAt{};
+        std::array<int, Option::kUsual> rightAt{};
         QString places;
         int yes = 0, no = 0;
         for (const auto& [name, lesson] : m_lessons)
