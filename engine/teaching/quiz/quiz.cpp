@@ -5,7 +5,7 @@
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
 #include "engine/teaching/questions/question.h"
-#include "engine/teaching/quiz/quiz_dry_run.h"
+#include "engine/teaching/quiz/quiz_lines.h"
 
 #include <algorithm>
 #include <numeric>
@@ -19,32 +19,13 @@ constexpr std::array kQuizKinds{
     quiz::partition, quiz::slowDisks,    quiz::nextZxid,  quiz::readAfterCut, quiz::crashes,   quiz::applied};
 static_assert(kQuizKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
 
-/// Returns the option that holds at the end of the dry run, or nullptr unless there is exactly one.
-const quiz::QuizOption* quizAnswerThatHolds(const std::vector<quiz::QuizOption>& answers, const Lab& lab,
-                                            EventId since) {
-    const quiz::QuizOption *holds = nullptr, *otherwise = nullptr;
-    for (const quiz::QuizOption& answer : answers) {
-        if (answer.holds == "otherwise") {
-            otherwise = &answer;
-            continue;
-        }
-        const auto parsed =
-            parseLine(lab.scenario().ensemble.myIds.inLines(quiz::lineOf("expect", answer.holds)), lab.scenario());
-        const auto* statement = std::get_if<Statement>(&parsed);
-        if (!statement) return nullptr;
-        if (script::check(std::get<Expect>(statement->what), lab, since).empty() && std::exchange(holds, &answer))
-            return nullptr;
-    }
-    return holds ? holds : otherwise;
-}
-
 /// The right one, and the most tempting of the others.
 std::vector<const quiz::QuizOption*> quizOptions(const quiz::Draft& draft, const quiz::QuizOption& right,
                                                  quiz::DryRun& dryRun) {
     std::vector<const quiz::QuizOption*> options;
     std::size_t wrong = 0;
     for (const quiz::QuizOption& answer : draft.answers)
-        if (&answer == &right || (!answer.belief.empty() && ++wrong < Option::kMost)) options.push_back(&answer);
+        if (&answer == &right || (!answer.belief.empty() && ++wrong < Option::kUsual)) options.push_back(&answer);
     if (!draft.keepsOrder) dryRun.shuffle(options);
     return options;
 }
@@ -53,26 +34,14 @@ std::vector<const quiz::QuizOption*> quizOptions(const quiz::Draft& draft, const
 std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::QuizOption& right, quiz::DryRun& dryRun,
                                      const Wording& wording) {
     bool fits = true;
-    const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
+    const auto text = [&](const Phrase& phrase, std::size_t longest) {
         const std::string words = wording(dryRun.config().myIds.in(phrase));
         const auto characters =
             std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
         fits = fits && static_cast<std::size_t>(characters) <= longest;
         return script::quoted(words);
     };
-    std::string lines = "ask " + text(dryRun.told(draft.ask), QuizAttempt::kLongestQuestion);
-    for (const quiz::QuizOption* option : quizOptions(draft, right, dryRun)) {
-        lines.append("\noption ").append(text(option->text, QuizAttempt::kLongestOption));
-        if (option != &right) lines.append(" believes ").append(text(option->belief));
-        lines.append(" holds ").append(option->holds);
-    }
-    lines.append("\nhint ")
-        .append(text(draft.hint))
-        .append("\n")
-        .append(dryRun.lines())
-        .append("reveal ")
-        .append(text(right.reason));
-    if (!right.because.empty()) lines.append("\nbecause ").append(right.because);
+    const std::string lines = quiz::questionLines(draft, quizOptions(draft, right, dryRun), right, dryRun, text);
     return fits ? std::optional(lines) : std::nullopt;
 }
 
@@ -83,7 +52,7 @@ std::vector<Statement> quizStatements(quiz::Draft draft, quiz::DryRun& dryRun, E
         if (std::ranges::count(distinct, answer.holds, &quiz::QuizOption::holds) == 0)
             distinct.push_back(std::move(answer));
     draft.answers = std::move(distinct);
-    const quiz::QuizOption* right = quizAnswerThatHolds(draft.answers, dryRun.lab(), since);
+    const quiz::QuizOption* right = quiz::answerThatHolds(draft.answers, dryRun.lab(), since);
     const std::optional<std::string> lines =
         right && !right->reason.empty() ? quizLines(draft, *right, dryRun, wording) : std::nullopt;
     if (!lines) return {};

@@ -213,8 +213,9 @@ std::optional<Draft> crashes(DryRun& r) {
     // At the edge: as many as the ensemble bears, or one more.
     std::size_t fatal = 0;
     while (fatal < victims.size() && isQuorum(r.config(), left)) left.remove(victims[fatal++]);
-    victims.resize(fatal > 1 ? fatal - r.draw(2) : fatal);
-    if (victims.empty() || victims == Servers{leader}) return std::nullopt;
+    // Both answers must be possible, and the crash of the leader alone is another kind of question.
+    if (fatal < 2 || (fatal == 2 && victims.front() == leader)) return std::nullopt;
+    victims.resize(fatal - r.draw(2));
     std::ranges::sort(victims);
     const SimTime wait = sec((r.config().tickTime * 2).us / sec(1).us + 1);
     r.act(lineOf("crash", namesOf(victims)));

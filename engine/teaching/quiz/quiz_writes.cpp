@@ -144,7 +144,12 @@ std::optional<Draft> write(DryRun& r) {
     if (!client) client = r.someClient(well);
     if (!client) return std::nullopt;
     const std::string path = freshPath(w);
-    return writeInTime(r, client, path, say::quizAskWrite(client, clientOf(r.world(), client).server(), path), false);
+    const Phrase ask = say::quizAskWrite(client, clientOf(r.world(), client).server(), path);
+    std::optional<Draft> draft = writeInTime(r, client, path, ask, false);
+    // Seven of eight such writes succeed, so a class that always says yes would be right without thinking.
+    constexpr std::size_t kSuccessesForEachFailure = 7;
+    const bool succeeds = draft && !draft->answers.front().reason.empty();
+    return succeeds && r.draw(kSuccessesForEachFailure) > 0 ? std::nullopt : draft;
 }
 
 std::optional<Draft> slowDisks(DryRun& r) {
@@ -159,7 +164,8 @@ std::optional<Draft> slowDisks(DryRun& r) {
     // At the edge: as many as a write bears, or one more.
     std::size_t fatal = 0;
     while (fatal < slow.size() && isQuorum(r.config(), quick)) quick.remove(slow[fatal++]);
-    slow.resize(fatal > 1 ? fatal - r.draw(2) : fatal);
+    // If one slow disk is already too many, the answer could only be no.
+    slow.resize(fatal > 1 ? fatal - r.draw(2) : 0);
     const ClientId client = slow.empty() ? ClientId() : r.someClient(well);
     if (!client) return std::nullopt;
     std::ranges::sort(slow);

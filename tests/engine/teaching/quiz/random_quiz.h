@@ -27,6 +27,11 @@ public:
             const char* name = kKinds.at(kind);
             qInfo("%-12s asked %d, unclear %d, chance %d, refuted %d, overturned %d", name, tally.asked, tally.unclear,
                   tally.chance, tally.refuted, tally.overturned);
+            const auto asKind = static_cast<QuizKind>(kind);
+            if (asKind == QuizKind::Write || asKind == QuizKind::SlowDisks || asKind == QuizKind::Crashes) {
+                qInfo("%-12s yes is right in %d", name, tally.firstIsRight);
+                QVERIFY2(tally.asked < 100 || std::abs(tally.firstIsRight - tally.byChance) <= 0.1 * tally.asked, name);
+            }
             sum.asked += tally.asked;
             sum.refuted += tally.refuted;
             sum.overturned += tally.overturned;
