@@ -4892,6 +4892,398 @@
         <source>This prompt fits %1 too. The command runs as %2.</source>
         <translation>这个提示符也可能属于 %1。这条命令由 %2 执行。</translation>
     </message>
+    <message>
+        <source>Quorum</source>
+        <translation>过半</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Zxids</source>
+        <translation>zxid 编号</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读操作</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Catching up</source>
+        <translation>追上 leader</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Surviving writes</source>
+        <translation>写入的去留</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Your turn: %1 (no. %2)</source>
+        <translation>轮到你了：%1（第 %2 题）</translation>
+    </message>
+    <message>
+        <source>We crash %1. Can writes go on through %2?</source>
+        <translation>我们让 %1 崩溃。还能通过 %2 写入吗？</translation>
+    </message>
+    <message>
+        <source>The network cuts %1 off from the rest. Can writes go on through %2?</source>
+        <translation>网络把 %1 与其余服务器隔开。还能通过 %2 写入吗？</translation>
+    </message>
+    <message>
+        <source>We crash %1. The network cuts %2 off from the rest. Can writes go on through %3?</source>
+        <translation>我们让 %1 崩溃，网络又把 %2 与其余服务器隔开。还能通过 %3 写入吗？</translation>
+    </message>
+    <message>
+        <source>Writes go on. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4.</source>
+        <translation>写入可以继续。算上自己，%1 能连上 %3 台服务器中的 %2 台，而过半需要 %4 台。</translation>
+    </message>
+    <message>
+        <source>Writes stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, however many have crashed.</source>
+        <translation>写入停止。算上自己，%1 只能连上 %3 台服务器中的 %2 台。不管有几台崩溃，过半都需要 %4 台。</translation>
+    </message>
+    <message>
+        <source>Observers count toward a quorum.</source>
+        <translation>observer 也计入过半。</translation>
+    </message>
+    <message>
+        <source>Are enough servers running? If so, compare their last zxids: first the epoch, then the counter.</source>
+        <translation>运行的服务器够吗？如果够，就比较它们最后的 zxid：先比 epoch，再比计数器。</translation>
+    </message>
+    <message>
+        <source>%1 leads. Of the servers that run, it has the newest last zxid, %2. The id would only break a tie.</source>
+        <translation>%1 成为 leader。在运行的服务器中，它最后的 zxid %2 最新。myid 只在平局时起作用。</translation>
+    </message>
+    <message>
+        <source>%1 leads, with %2. %3&apos;s log is no shorter, but it ends at %4, and the epoch counts first.</source>
+        <translation>%1 凭 %2 成为 leader。%3 的日志并不短，但止于 %4，而先比较的是 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 leads. Of the servers that run, %2 have the newest last zxid, %3. The larger id breaks that tie.</source>
+        <translation>%1 成为 leader。在运行的服务器中，%2 最后的 zxid %3 最新，平局由更大的 myid 决定。</translation>
+    </message>
+    <message>
+        <source>Nobody leads. A quorum needs %1 of the %2 servers, and we started only %3.</source>
+        <translation>没有 leader。过半需要 %2 台服务器中的 %1 台，而我们只启动了 %3 台。</translation>
+    </message>
+    <message>
+        <source>A server that is off can be elected.</source>
+        <translation>关机的服务器也能当选。</translation>
+    </message>
+    <message>
+        <source>Are both votes from the same round? If so, compare the epoch, then the zxid, then myid.</source>
+        <translation>两张票属于同一轮吗？如果是，就依次比较 epoch、zxid 和 myid。</translation>
+    </message>
+    <message>
+        <source>%1 keeps its vote. It is in round %2, so it ignores a vote from round %3, even a better one.</source>
+        <translation>%1 不改票。它处于第 %2 轮，所以忽略第 %3 轮的票，哪怕那张票更好。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2. The rounds, the epochs and the zxids are equal, so the larger id wins.</source>
+        <translation>%1 投给 %2。轮次、epoch 和 zxid 都相同，所以 myid 更大的获胜。</translation>
+    </message>
+    <message>
+        <source>A vote from an older round counts.</source>
+        <translation>旧轮次的票也算数。</translation>
+    </message>
+    <message>
+        <source>Votes are compared by id first.</source>
+        <translation>比较选票时先看 myid。</translation>
+    </message>
+    <message>
+        <source>Put the five disks in order, the leader&apos;s too. How many of them are a quorum?</source>
+        <translation>把五块磁盘排个序，leader 的也算。几块才过半？</translation>
+    </message>
+    <message>
+        <source>%1&apos;s ACK is the third, after those of %2 and %3, and 3 of 5 are a quorum. The leader&apos;s counts once its disk is done.</source>
+        <translation>%1 的 ACK 排在 %2 和 %3 之后，是第三个，5 台中的 3 台就已过半。leader 要等自己写完磁盘才算数。</translation>
+    </message>
+    <message>
+        <source>Every server must acknowledge a write.</source>
+        <translation>每台服务器都必须确认写入。</translation>
+    </message>
+    <message>
+        <source>The leader counts itself before its disk is done.</source>
+        <translation>leader 还没写完磁盘就把自己算进去。</translation>
+    </message>
+    <message>
+        <source>%1 crashes. A little later, C1 writes. Which zxid does that write get?</source>
+        <translation>%1 崩溃。稍后 C1 写入一次。这次写入得到哪个 zxid？</translation>
+    </message>
+    <message>
+        <source>%1 crashes. Once there is a leader, C1 writes. Which zxid does that write get?</source>
+        <translation>%1 崩溃。有了 leader 之后，C1 写入一次。这次写入得到哪个 zxid？</translation>
+    </message>
+    <message>
+        <source>%1 crashes. The next leader takes over, and crashes too. Under the third, C1 writes. Which zxid does it get?</source>
+        <translation>%1 崩溃。下一任 leader 上任后也崩溃了。第三任上任后，C1 写入一次。它得到哪个 zxid？</translation>
+    </message>
+    <message>
+        <source>How many new leaders are there before the write? What does each do to the two parts of a zxid?</source>
+        <translation>这次写入之前换了几任 leader？每换一任，zxid 的两部分各会怎样？</translation>
+    </message>
+    <message>
+        <source>It gets %1. Only a follower crashed, so the epoch stays, and the counter goes up by one.</source>
+        <translation>它得到 %1。崩溃的只是 follower，所以 epoch 不变，计数器加一。</translation>
+    </message>
+    <message>
+        <source>It gets %1. The new leader begins epoch %2, and the counter starts again at 1.</source>
+        <translation>它得到 %1。新 leader 开启 epoch %2，计数器重新从 1 开始。</translation>
+    </message>
+    <message>
+        <source>It gets %1. Each new leader begins an epoch, even one that never writes, and the counter starts again at 1.</source>
+        <translation>它得到 %1。每任新 leader 都开启一个 epoch，哪怕它没有写入过；计数器重新从 1 开始。</translation>
+    </message>
+    <message>
+        <source>Every crash begins a new epoch.</source>
+        <translation>每次崩溃都会开启新的 epoch。</translation>
+    </message>
+    <message>
+        <source>An epoch without a write does not count.</source>
+        <translation>没有写入的 epoch 不算数。</translation>
+    </message>
+    <message>
+        <source>C1 writes once more. How will ZooKeeper print the zxid of that write, in hexadecimal?</source>
+        <translation>C1 再写入一次。ZooKeeper 会把这次写入的 zxid 显示成哪个十六进制数？</translation>
+    </message>
+    <message>
+        <source>The counter takes the last eight digits. In hexadecimal, 10 is a, 15 is f, and 16 is 10.</source>
+        <translation>计数器占最后八位数字。十六进制里，10 是 a，15 是 f，16 是 10。</translation>
+    </message>
+    <message>
+        <source>%1 is printed as %2: the epoch, %3, and then the counter, %4, as eight hexadecimal digits.</source>
+        <translation>%1 显示为 %2：先是 epoch %3，然后是写成八位十六进制数字的计数器 %4。</translation>
+    </message>
+    <message>
+        <source>The counter is printed in decimal.</source>
+        <translation>计数器按十进制显示。</translation>
+    </message>
+    <message>
+        <source>The counter takes only the digits that it needs.</source>
+        <translation>计数器只占它需要的位数。</translation>
+    </message>
+    <message>
+        <source>The counter comes before the epoch.</source>
+        <translation>计数器写在 epoch 前面。</translation>
+    </message>
+    <message>
+        <source>Which of the remaining servers wins the election? What does a new leader do with its log?</source>
+        <translation>剩下的服务器中谁会赢得选举？新 leader 怎样处理自己的日志？</translation>
+    </message>
+    <message>
+        <source>%1 is the last write that is kept. %2 has the newest log that is left, so it leads, and commits that whole log.</source>
+        <translation>%1 是被保留的最后一个写入。剩下的日志中 %2 的最新，所以它成为 leader，并提交自己的整个日志。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log is empty, so the leader has no write to continue from, and SNAP sends the whole tree.</source>
+        <translation>%1 的日志是空的，leader 没有可以接续的写入，所以用 SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>SNAP is only for servers that are far behind.</source>
+        <translation>只有落后很多的服务器才需要 SNAP。</translation>
+    </message>
+    <message>
+        <source>A few missing writes are enough for a SNAP.</source>
+        <translation>缺几个写入就得用 SNAP。</translation>
+    </message>
+    <message>
+        <source>The price has changed twice. Right now, C2 reads /price from %1. What does it get?</source>
+        <translation>价格已经改了两次。就在此刻，C2 从 %1 读取 /price。它会得到什么？</translation>
+    </message>
+    <message>
+        <source>The price has changed twice. Right now, C2 sends %1 a sync, and then reads /price. What does it get?</source>
+        <translation>价格已经改了两次。就在此刻，C2 向 %1 发送 sync，然后读取 /price。它会得到什么？</translation>
+    </message>
+    <message>
+        <source>The price has changed twice. Right now, C3 sends %1 a sync, and C2 reads /price there. What does C2 get?</source>
+        <translation>价格已经改了两次。就在此刻，C3 向 %1 发送 sync，C2 也在那里读取 /price。C2 会得到什么？</translation>
+    </message>
+    <message>
+        <source>Which server replies, and what is in its tree? Does anything make this read wait?</source>
+        <translation>由哪台服务器应答？它的树里是什么？有什么会让这次读取等待吗？</translation>
+    </message>
+    <message>
+        <source>The price %1</source>
+        <translation>价格 %1</translation>
+    </message>
+    <message>
+        <source>C2 gets %1. %2 replies from its own tree, without asking the leader, so the read is stale.</source>
+        <translation>C2 得到 %1。%2 用自己的树应答，不询问 leader，所以读到的是旧值。</translation>
+    </message>
+    <message>
+        <source>C2 gets %1. %2 replies from its own tree, which happens to have the latest write.</source>
+        <translation>C2 得到 %1。%2 用自己的树应答，而它恰好已有最新的写入。</translation>
+    </message>
+    <message>
+        <source>C2 gets %1. Its read waits for its own sync, which returns once %2 has caught up with the leader.</source>
+        <translation>C2 得到 %1。它的读取要等自己的 sync，而 sync 要等 %2 追上 leader 才返回。</translation>
+    </message>
+    <message>
+        <source>C2 gets %1. A sync holds back only its own client, so %2 replies to C2 at once, from its own tree.</source>
+        <translation>C2 得到 %1。sync 只让发送它的客户端等待，所以 %2 立即用自己的树应答 C2。</translation>
+    </message>
+    <message>
+        <source>One sync makes reads fresh for every client.</source>
+        <translation>一次 sync 能让所有客户端都读到最新值。</translation>
+    </message>
+    <message>
+        <source>/job stays. C1 moved to another server within its timeout of %1 s, so its session never ended.</source>
+        <translation>/job 还在。C1 在 %1 秒的超时时间内换到了另一台服务器，所以会话没有结束。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode goes with its client&apos;s connection.</source>
+        <translation>连接一断，临时节点就消失。</translation>
+    </message>
+    <message>
+        <source>C1 sets /a, and C2 watches or reads it: %1. How often is C2 notified?</source>
+        <translation>C1 修改 /a，C2 监听或读取它，顺序是：%1。C2 会收到几次通知？</translation>
+    </message>
+    <message>
+        <source>set</source>
+        <translation>修改</translation>
+    </message>
+    <message>
+        <source>watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>Go through the steps. At each change, is a watch still set?</source>
+        <translation>一步一步看：每次修改时，监听还在吗？</translation>
+    </message>
+    <message>
+        <source>Three times</source>
+        <translation>三次</translation>
+    </message>
+    <message>
+        <source>Four times</source>
+        <translation>四次</translation>
+    </message>
+    <message>
+        <source>Notifications: %1. A watch fires once, at the next change, and a plain read sets none. Changes without a watch: %2.</source>
+        <translation>通知 %1 次。监听只在下一次修改时触发一次，普通的读取不设置监听。没有监听的修改有 %2 次。</translation>
+    </message>
+    <message>
+        <source>%1 wakes up. It watches only the znode ahead of its own, and that was %2&apos;s.</source>
+        <translation>%1 被唤醒。它只监听排在自己前面的那个 znode，而那正是 %2 的。</translation>
+    </message>
+    <message>
+        <source>Nobody wakes up. %1&apos;s znode was the last in line, so no client was watching it.</source>
+        <translation>没有客户端被唤醒。%1 的 znode 排在最后，所以没有客户端监听它。</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock. It looked at the line again, and its znode now has the lowest number.</source>
+        <translation>%1 持有锁。它重新查看了队列，发现自己的 znode 编号最小。</translation>
+    </message>
+    <message>
+        <source>A client that wakes up is next.</source>
+        <translation>被唤醒的客户端就是下一个持有者。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s session timeout is %1 s. C1 crashes, and stays down. Is its ephemeral /job still there %2 s later?</source>
+        <translation>C1 的会话超时时间是 %1 秒。C1 崩溃，并且不再启动。%2 秒后，它的临时节点 /job 还在吗？</translation>
+    </message>
+    <message>
+        <source>C1&apos;s session timeout is %1 s. C1 closes its session. Is its ephemeral /job still there %2 s later?</source>
+        <translation>C1 的会话超时时间是 %1 秒。C1 关闭自己的会话。%2 秒后，它的临时节点 /job 还在吗？</translation>
+    </message>
+    <message>
+        <source>How many servers does a quorum need? How many can that server reach?</source>
+        <translation>过半需要几台服务器？那台服务器能连上几台？</translation>
+    </message>
+    <message>
+        <source>Writes go on. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count.</source>
+        <translation>写入可以继续。算上自己，%1 能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
+    </message>
+    <message>
+        <source>Writes stop. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count.</source>
+        <translation>写入停止。算上自己，%1 只能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
+    </message>
+    <message>
+        <source>Writes end for good when the leader is lost.</source>
+        <translation>一旦失去 leader，写入就永远停止。</translation>
+    </message>
+    <message>
+        <source>We start all servers together. Pick the one that will lead.</source>
+        <translation>我们同时启动所有服务器。请选出将成为 leader 的那一台。</translation>
+    </message>
+    <message>
+        <source>We start %1 together, and leave the rest off. Pick the server that will lead.</source>
+        <translation>我们同时启动 %1，其余的保持关机。请选出将成为 leader 的那一台。</translation>
+    </message>
+    <message>
+        <source>%1 is in round %2, and votes for itself. %3&apos;s vote for itself, from round %4, arrives. Whom does %1 vote for right after that?</source>
+        <translation>%1 处于第 %2 轮，投给自己。这时收到 %3 在第 %4 轮投给自己的票。紧接着，%1 投给谁？</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2. Both votes are from one round, and epoch %3 is newer than epoch %4, whatever the ids are.</source>
+        <translation>%1 投给 %2。两张票属于同一轮，而 epoch %3 比 epoch %4 新，与 myid 无关。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2. The rounds and the epochs are equal, and zxid %3 is newer than zxid %4, whatever the ids are.</source>
+        <translation>%1 投给 %2。轮次和 epoch 都相同，而 zxid %3 比 zxid %4 新，与 myid 无关。</translation>
+    </message>
+    <message>
+        <source>Each disk takes its own time. C1 creates /a. Pick the server whose ACK lets the leader commit.</source>
+        <translation>每块磁盘的耗时都不同。C1 创建 /a。哪台服务器的 ACK 一到，leader 就能提交？请选出它。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, and %2 crash, and nothing in flight arrives. Pick the last write that will be kept.</source>
+        <translation>leader %1 和 %2 崩溃，传输中的消息全部丢失。请选出会被保留的最后一个写入。</translation>
+    </message>
+    <message>
+        <source>Is its last entry in the leader&apos;s log? If not, does the leader have entries of a later epoch?</source>
+        <translation>它的最后一个条目在 leader 的日志里吗？如果不在，leader 有更晚的 epoch 的条目吗？</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log lacks %1&apos;s %2, and has no later epoch. So TRUNC cuts %1&apos;s log back to %3.</source>
+        <translation>leader 的日志里没有 %1 的 %2，也没有更晚的 epoch，所以 TRUNC 把 %1 的日志截断到 %3。</translation>
+    </message>
+    <message>
+        <source>A server with extra writes always gets a TRUNC. Many books say so, but that changed in ZooKeeper 3.5.</source>
+        <translation>有多余写入的服务器总是收到 TRUNC。许多书上这么说，但从 ZooKeeper 3.5 起就变了。</translation>
+    </message>
+    <message>
+        <source>C1 knows all servers, and its session timeout is %1 s. Only its server, %3, crashes. Is its ephemeral /job there %2 s later?</source>
+        <translation>C1 知道所有服务器的地址，会话超时时间是 %1 秒。崩溃的只是它的服务器 %3。%2 秒后，它的临时节点 /job 还在吗？</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock. Pick the client that wakes up.</source>
+        <translation>%1 释放锁。请选出会被唤醒的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 crashes, and its session expires. Pick the client that wakes up.</source>
+        <translation>%1 崩溃，随后会话过期。请选出会被唤醒的客户端。</translation>
+    </message>
+    <message>
+        <source>A moment later, all is quiet again. Pick the client that holds the lock then.</source>
+        <translation>片刻之后，一切恢复平静。请选出那时持有锁的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 still holds the lock, because its znode still has the lowest number. Only that number decides.</source>
+        <translation>%1 仍持有锁，因为它的 znode 编号仍然最小。只有编号说了算。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>

@@ -491,3 +491,6 @@ ZAB_PHRASE(reconfigsNeedSuperUser, 0, QT_TRANSLATE_NOOP("Engine", "membership ch
 #include "engine/core/base/config_phrases_list.h"
 #include "engine/core/base/client_phrases_list.h"
 #include "engine/core/base/zkcli_phrases_list.h"
+
+// --- Problems for a student (engine/teaching/practice) ---------------------------------------------------------------
+#include "engine/core/base/problem_phrases_list.h"

@@ -44,6 +44,10 @@ QString studyKeyOf(const CourseChallenge& challenge, const char* field) {
     return studyKey(TextIds::idOfScript(challenge.path), field);
 }
 
+QString studyKeyOf(Skill skill, const char* field) {
+    return studyKey(QStringLiteral("skills/") + QString::fromUtf8(skillId(skill).data()), field);
+}
+
 using StoredTruth = std::pair<Truth, const char*>;
 constexpr std::array kStoredTruths{StoredTruth{Truth::Right, "right"}, StoredTruth{Truth::HalfRight, "half-right"},
                                    StoredTruth{Truth::Wrong, "wrong"}};
@@ -166,10 +170,10 @@ std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
                QDate::fromString(settings.value(studyKeyOf(question, "day")).toString(), Qt::ISODate) < dueBy;
     };
     std::vector<Item> items;
-    for (const CourseLesson& lesson : courseLessons())
-        for (const CourseLesson::Asked& question : lesson.questions)
+    for (const CourseLesson* lesson : storiesAndLessons())
+        for (const CourseLesson::Asked& question : lesson->questions)
             if (resultOf(question.text) == Result::Wrong && (!dueBy.isValid() || isDue(question.text)))
-                items.push_back({&lesson, &question});
+                items.push_back({lesson, &question});
     return items;
 }
 
@@ -179,6 +183,23 @@ std::vector<StudyRecord::Item> StudyRecord::wrongOn(const Plan& path) {
         for (const CourseLesson::Asked& question : lesson->questions)
             if (resultOf(question.text) == Result::Wrong) items.push_back({lesson, &question});
     return items;
+}
+
+void StudyRecord::noteProblem(Skill skill, bool right, QDate today) {
+    const int streak = right ? levelOf(skill).streak + 1 : 0;
+    StudySettings settings;
+    const int number = answersSoFar(settings) + 1;
+    settings.store(studyKey(QStringLiteral("count")), number);
+    settings.store(studyKeyOf(skill, "streak"), streak);
+    settings.store(studyKeyOf(skill, "number"), number);
+    settings.store(studyKeyOf(skill, "day"), today.toString(Qt::ISODate));
+}
+
+StudyRecord::SkillLevel StudyRecord::levelOf(Skill skill) {
+    constexpr int kLongestStreak = 1'000'000;
+    const StudySettings settings;
+    return {std::clamp(settings.value(studyKeyOf(skill, "streak")).toInt(), 0, kLongestStreak),
+            settings.value(studyKeyOf(skill, "number")).toInt()};
 }
 
 void StudyRecord::noteFinished(const CourseLesson& lesson) { StudySettings().store(finishedKeyOf(lesson), true); }
@@ -284,7 +305,7 @@ QString StudyRecord::addFile(const QByteArray& json) {
     for (const QString& id : entries.keys()) {
         const QJsonObject fields = entries[id].toObject();
         if (id.isEmpty() || !isBetterThanStored(fields, id, settings)) continue;
-        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said", "place"})
+        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said", "place", "streak"})
             if (const QJsonValue value = fields[QLatin1String(field)]; value.isString())
                 settings.store(studyKey(id, field), value.toString());
         answers = std::max(answers, std::min(fields[u"number"].toString().toInt(), 1'000'000));

@@ -2,6 +2,7 @@
 // How somebody who studies alone has answered. It is kept in the settings of this computer, and nowhere else.
 #pragma once
 
+#include "engine/teaching/practice/problem.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/features/course/guide.h"
@@ -38,6 +39,14 @@ public:
         int caption = 1;       ///< among the stop's captions, from 1
         auto operator<=>(const Place&) const = default;
     };
+    struct SkillLevel {
+        int streak = 0;        ///< The last so many problems were right at the first try.
+        int answerNumber = 0;  ///< This is the place of the last problem among all answers, or 0 before the first.
+
+        bool isMissed() const { return answerNumber > 0 && streak == 0; }
+        bool isSolved() const { return streak >= kStreakToSolve; }
+    };
+    static constexpr int kStreakToSolve = 3;
     /// A wrongly answered question is asked again after this many other answers, or on another day.
     static constexpr int kAnswersBetween = 3;
 
@@ -50,6 +59,8 @@ public:
     static std::vector<Item> wrong(QDate dueBy = {});
     /// What was answered wrongly at the stops of the path, in their order.
     static std::vector<Item> wrongOn(const Plan& path);
+    static void noteProblem(Skill skill, bool right, QDate today);
+    static SkillLevel levelOf(Skill skill);
     static void noteFinished(const CourseLesson& lesson);
     /// It was played to its end, or all of its questions were answered.
     static bool isFinished(const CourseLesson& lesson);

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of phrases_list.h from which problems are made, by skill. A text uses only the terms that the two hours have
+// introduced at the first stop with that skill.
+
+ZAB_PHRASE(skillQuorum, 0, QT_TRANSLATE_NOOP("Engine", "Quorum"))
+ZAB_PHRASE(skillCommit, 0, QT_TRANSLATE_NOOP("Engine", "Commit"))
+ZAB_PHRASE(skillZxid, 0, QT_TRANSLATE_NOOP("Engine", "Zxids"))
+ZAB_PHRASE(skillElection, 0, QT_TRANSLATE_NOOP("Engine", "Election"))
+ZAB_PHRASE(skillRead, 0, QT_TRANSLATE_NOOP("Engine", "Reads"))
+ZAB_PHRASE(skillWatch, 0, QT_TRANSLATE_NOOP("Engine", "Watches"))
+ZAB_PHRASE(skillLock, 0, QT_TRANSLATE_NOOP("Engine", "Locks"))
+ZAB_PHRASE(skillCatchingUp, 0, QT_TRANSLATE_NOOP("Engine", "Catching up"))
+ZAB_PHRASE(skillVote, 0, QT_TRANSLATE_NOOP("Engine", "Votes"))
+ZAB_PHRASE(skillSurvival, 0, QT_TRANSLATE_NOOP("Engine", "Surviving writes"))
+ZAB_PHRASE(skillSession, 0, QT_TRANSLATE_NOOP("Engine", "Sessions"))
+ZAB_PHRASE(problemTitle, 2, QT_TRANSLATE_NOOP("Engine", "Your turn: %1 (no. %2)"))
+ZAB_PHRASE(problemAskCrashes, 2, QT_TRANSLATE_NOOP("Engine", "We crash %1. Can writes go on through %2?"))
+ZAB_PHRASE(problemAskSplit, 2,
+           QT_TRANSLATE_NOOP("Engine", "The network cuts %1 off from the rest. Can writes go on through %2?"))
+ZAB_PHRASE(problemAskCrashesAndSplit, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "We crash %1. The network cuts %2 off from the rest. Can writes go on through %3?"))
+ZAB_PHRASE(problemHintQuorum, 0,
+           QT_TRANSLATE_NOOP("Engine", "How many servers does a quorum need? How many can that server reach?"))
+ZAB_PHRASE(problemGoesOn, 4,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Writes go on. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4."))
+ZAB_PHRASE(
+    problemStops, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Writes stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, however many have crashed."))
+ZAB_PHRASE(
+    problemGoesOnByVotes, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Writes go on. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count."))
+ZAB_PHRASE(
+    problemStopsByVotes, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Writes stop. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count."))
+ZAB_PHRASE(problemBeliefLeaderNeeded, 0, QT_TRANSLATE_NOOP("Engine", "Writes end for good when the leader is lost."))
+ZAB_PHRASE(problemBeliefObserversCount, 0, QT_TRANSLATE_NOOP("Engine", "Observers count toward a quorum."))
+ZAB_PHRASE(problemAskAllStart, 0,
+           QT_TRANSLATE_NOOP("Engine", "We start all servers together. Pick the one that will lead."))
+ZAB_PHRASE(problemAskSomeStart, 1,
+           QT_TRANSLATE_NOOP("Engine", "We start %1 together, and leave the rest off. Pick the server that will lead."))
+ZAB_PHRASE(problemHintElection, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "Are enough servers running? If so, compare their last zxids: first the epoch, then the counter."))
+ZAB_PHRASE(problemWinsByZxid, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "%1 leads. Of the servers that run, it has the newest last zxid, %2. The id would only break a tie."))
+ZAB_PHRASE(problemWinsByEpoch, 4,
+           QT_TRANSLATE_NOOP(
+               "Engine", "%1 leads, with %2. %3's log is no shorter, but it ends at %4, and the epoch counts first."))
+ZAB_PHRASE(problemWinsTie, 3,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "%1 leads. Of the servers that run, %2 have the newest last zxid, %3. The larger id breaks that tie."))
+ZAB_PHRASE(problemTooFew, 3,
+           QT_TRANSLATE_NOOP("Engine", "Nobody leads. A quorum needs %1 of the %2 servers, and we started only %3."))
+ZAB_PHRASE(problemBeliefOffLeads, 0, QT_TRANSLATE_NOOP("Engine", "A server that is off can be elected."))
+ZAB_PHRASE(
+    problemAskVote, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 is in round %2, and votes for itself. %3's vote for itself, from round %4, arrives. Whom does %1 vote for right after that?"))
+ZAB_PHRASE(problemHintVote, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Are both votes from the same round? If so, compare the epoch, then the zxid, then myid."))
+ZAB_PHRASE(
+    problemIgnoresRound, 3,
+    QT_TRANSLATE_NOOP("Engine",
+                      "%1 keeps its vote. It is in round %2, so it ignores a vote from round %3, even a better one."))
+ZAB_PHRASE(
+    problemVotesByEpoch, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 votes for %2. Both votes are from one round, and epoch %3 is newer than epoch %4, whatever the ids are."))
+ZAB_PHRASE(
+    problemVotesByZxid, 4,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 votes for %2. The rounds and the epochs are equal, and zxid %3 is newer than zxid %4, whatever the ids are."))
+ZAB_PHRASE(problemVotesById, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 votes for %2. The rounds, the epochs and the zxids are equal, so the larger id wins."))
+ZAB_PHRASE(problemBeliefOldRound, 0, QT_TRANSLATE_NOOP("Engine", "A vote from an older round counts."))
+ZAB_PHRASE(problemBeliefIdFirst, 0, QT_TRANSLATE_NOOP("Engine", "Votes are compared by id first."))
+ZAB_PHRASE(
+    problemAskCommit, 0,
+    QT_TRANSLATE_NOOP("Engine",
+                      "Each disk takes its own time. C1 creates /a. Pick the server whose ACK lets the leader commit."))
+ZAB_PHRASE(problemHintCommit, 0,
+           QT_TRANSLATE_NOOP("Engine", "Put the five disks in order, the leader's too. How many of them are a quorum?"))
+ZAB_PHRASE(
+    problemThirdAck, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1's ACK is the third, after those of %2 and %3, and 3 of 5 are a quorum. The leader's counts once its disk is done."))
+ZAB_PHRASE(problemBeliefAllAck, 0, QT_TRANSLATE_NOOP("Engine", "Every server must acknowledge a write."))
+ZAB_PHRASE(problemBeliefLeaderAtOnce, 0,
+           QT_TRANSLATE_NOOP("Engine", "The leader counts itself before its disk is done."))
+ZAB_PHRASE(problemAskAfterFollower, 1,
+           QT_TRANSLATE_NOOP("Engine", "%1 crashes. A little later, C1 writes. Which zxid does that write get?"))
+ZAB_PHRASE(problemAskAfterLeader, 1,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 crashes. Once there is a leader, C1 writes. Which zxid does that write get?"))
+ZAB_PHRASE(
+    problemAskAfterTwoLeaders, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 crashes. The next leader takes over, and crashes too. Under the third, C1 writes. Which zxid does it get?"))
+ZAB_PHRASE(
+    problemHintZxid, 0,
+    QT_TRANSLATE_NOOP("Engine",
+                      "How many new leaders are there before the write? What does each do to the two parts of a zxid?"))
+ZAB_PHRASE(problemSameEpoch, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine", "It gets %1. Only a follower crashed, so the epoch stays, and the counter goes up by one."))
+ZAB_PHRASE(problemNewEpoch, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "It gets %1. The new leader begins epoch %2, and the counter starts again at 1."))
+ZAB_PHRASE(
+    problemTwoEpochs, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "It gets %1. Each new leader begins an epoch, even one that never writes, and the counter starts again at 1."))
+ZAB_PHRASE(problemBeliefCrashIsEpoch, 0, QT_TRANSLATE_NOOP("Engine", "Every crash begins a new epoch."))
+ZAB_PHRASE(problemBeliefEmptyEpoch, 0, QT_TRANSLATE_NOOP("Engine", "An epoch without a write does not count."))
+ZAB_PHRASE(problemAskPrinted, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "C1 writes once more. How will ZooKeeper print the zxid of that write, in hexadecimal?"))
+ZAB_PHRASE(problemHintPrinted, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine", "The counter takes the last eight digits. In hexadecimal, 10 is a, 15 is f, and 16 is 10."))
+ZAB_PHRASE(problemIsPrinted, 4,
+           QT_TRANSLATE_NOOP(
+               "Engine", "%1 is printed as %2: the epoch, %3, and then the counter, %4, as eight hexadecimal digits."))
+ZAB_PHRASE(problemBeliefDecimal, 0, QT_TRANSLATE_NOOP("Engine", "The counter is printed in decimal."))
+ZAB_PHRASE(problemBeliefNoPadding, 0, QT_TRANSLATE_NOOP("Engine", "The counter takes only the digits that it needs."))
+ZAB_PHRASE(problemBeliefCounterFirst, 0, QT_TRANSLATE_NOOP("Engine", "The counter comes before the epoch."))
+ZAB_PHRASE(problemAskKept, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The leader, %1, and %2 crash, and nothing in flight arrives. Pick the last write that will be kept."))
+ZAB_PHRASE(problemHintKept, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine", "Which of the remaining servers wins the election? What does a new leader do with its log?"))
+ZAB_PHRASE(
+    problemIsKept, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 is the last write that is kept. %2 has the newest log that is left, so it leads, and commits that whole log."))
+ZAB_PHRASE(
+    problemHintCatchingUp, 0,
+    QT_TRANSLATE_NOOP("Engine",
+                      "Is its last entry in the leader's log? If not, does the leader have entries of a later epoch?"))
+ZAB_PHRASE(
+    problemSnapOfEmpty, 1,
+    QT_TRANSLATE_NOOP("Engine",
+                      "%1's log is empty, so the leader has no write to continue from, and SNAP sends the whole tree."))
+ZAB_PHRASE(problemTruncates, 3,
+           QT_TRANSLATE_NOOP(
+               "Engine", "The leader's log lacks %1's %2, and has no later epoch. So TRUNC cuts %1's log back to %3."))
+ZAB_PHRASE(problemBeliefAlwaysTrunc, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "A server with extra writes always gets a TRUNC. Many books say so, but that changed in ZooKeeper 3.5."))
+ZAB_PHRASE(problemBeliefSnapIsFar, 0, QT_TRANSLATE_NOOP("Engine", "SNAP is only for servers that are far behind."))
+ZAB_PHRASE(problemBeliefBehindIsSnap, 0, QT_TRANSLATE_NOOP("Engine", "A few missing writes are enough for a SNAP."))
+ZAB_PHRASE(problemAskRead, 1,
+           QT_TRANSLATE_NOOP("Engine",
+                             "The price has changed twice. Right now, C2 reads /price from %1. What does it get?"))
+ZAB_PHRASE(problemAskSyncedRead, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The price has changed twice. Right now, C2 sends %1 a sync, and then reads /price. What does it get?"))
+ZAB_PHRASE(
+    problemAskReadBesideSync, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "The price has changed twice. Right now, C3 sends %1 a sync, and C2 reads /price there. What does C2 get?"))
+ZAB_PHRASE(problemHintRead, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Which server replies, and what is in its tree? Does anything make this read wait?"))
+ZAB_PHRASE(problemPrice, 1, QT_TRANSLATE_NOOP("Engine", "The price %1"))
+ZAB_PHRASE(problemReadsStale, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine", "C2 gets %1. %2 replies from its own tree, without asking the leader, so the read is stale."))
+ZAB_PHRASE(problemReadsFresh, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "C2 gets %1. %2 replies from its own tree, which happens to have the latest write."))
+ZAB_PHRASE(problemReadsAfterSync, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "C2 gets %1. Its read waits for its own sync, which returns once %2 has caught up with the leader."))
+ZAB_PHRASE(problemReadsBesideSync, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "C2 gets %1. A sync holds back only its own client, so %2 replies to C2 at once, from its own tree."))
+ZAB_PHRASE(problemBeliefSyncForAll, 0, QT_TRANSLATE_NOOP("Engine", "One sync makes reads fresh for every client."))
+ZAB_PHRASE(
+    problemAskAfterCrash, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "C1's session timeout is %1 s. C1 crashes, and stays down. Is its ephemeral /job still there %2 s later?"))
+ZAB_PHRASE(
+    problemAskAfterServerCrash, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "C1 knows all servers, and its session timeout is %1 s. Only its server, %3, crashes. Is its ephemeral /job there %2 s later?"))
+ZAB_PHRASE(problemAskAfterClose, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "C1's session timeout is %1 s. C1 closes its session. Is its ephemeral /job still there %2 s later?"))
+ZAB_PHRASE(
+    problemSessionMoves, 1,
+    QT_TRANSLATE_NOOP("Engine",
+                      "/job stays. C1 moved to another server within its timeout of %1 s, so its session never ended."))
+ZAB_PHRASE(problemBeliefConnection, 0,
+           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode goes with its client's connection."))
+ZAB_PHRASE(problemAskWatch, 1,
+           QT_TRANSLATE_NOOP("Engine", "C1 sets /a, and C2 watches or reads it: %1. How often is C2 notified?"))
+ZAB_PHRASE(problemMoveSet, 0, QT_TRANSLATE_NOOP("Engine", "set"))
+ZAB_PHRASE(problemMoveWatch, 0, QT_TRANSLATE_NOOP("Engine", "watch"))
+ZAB_PHRASE(problemMoveRead, 0, QT_TRANSLATE_NOOP("Engine", "read"))
+ZAB_PHRASE(problemThen, 2, QT_TRANSLATE_NOOP("Engine", "%1 → %2"))
+ZAB_PHRASE(problemHintWatch, 0,
+           QT_TRANSLATE_NOOP("Engine", "Go through the steps. At each change, is a watch still set?"))
+ZAB_PHRASE(problemThreeTimes, 0, QT_TRANSLATE_NOOP("Engine", "Three times"))
+ZAB_PHRASE(problemFourTimes, 0, QT_TRANSLATE_NOOP("Engine", "Four times"))
+ZAB_PHRASE(
+    problemNotified, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Notifications: %1. A watch fires once, at the next change, and a plain read sets none. Changes without a watch: %2."))
+ZAB_PHRASE(problemAskWakesAtRelease, 1,
+           QT_TRANSLATE_NOOP("Engine", "%1 releases the lock. Pick the client that wakes up."))
+ZAB_PHRASE(problemAskWakesAtExpiry, 1,
+           QT_TRANSLATE_NOOP("Engine", "%1 crashes, and its session expires. Pick the client that wakes up."))
+ZAB_PHRASE(problemWakes, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 wakes up. It watches only the znode ahead of its own, and that was %2's."))
+ZAB_PHRASE(problemNobodyWakes, 1,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Nobody wakes up. %1's znode was the last in line, so no client was watching it."))
+ZAB_PHRASE(problemAskHolder, 0,
+           QT_TRANSLATE_NOOP("Engine", "A moment later, all is quiet again. Pick the client that holds the lock then."))
+ZAB_PHRASE(problemTakesLock, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine", "%1 holds the lock. It looked at the line again, and its znode now has the lowest number."))
+ZAB_PHRASE(problemKeepsLock, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "%1 still holds the lock, because its znode still has the lowest number. Only that number decides."))
+ZAB_PHRASE(problemBeliefWokenIsNext, 0, QT_TRANSLATE_NOOP("Engine", "A client that wakes up is next."))

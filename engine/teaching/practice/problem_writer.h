@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The tools for writing a problem. It plays each line as it is written, so that the run decides every answer.
+#pragma once
+
+#include "engine/teaching/questions/wording.h"
+#include "engine/teaching/quiz/quiz_dry_run.h"
+#include "engine/teaching/situation/starting_state.h"
+
+#include <memory>
+
+namespace zab::practice {
+
+using quiz::Draft;
+using quiz::lineOf;
+using quiz::listOf;
+using quiz::namesOf;
+using quiz::QuizOption;
+using quiz::Servers;
+
+class ProblemWriter {
+public:
+    /// The generator and the wording outlive the writer.
+    ProblemWriter(Prng& random, bool isBasic, const Wording& wording)
+        : m_random(random), m_isBasic(isBasic), m_wording(wording) {}
+
+    /// See ProblemName::isBasic.
+    bool isBasic() const { return m_isBasic; }
+
+    /// Both ends are possible.
+    int draw(int least, int most) { return least + static_cast<int>(m_random.below(most - least + 1)); }
+    bool chance(int percent) { return draw(1, 100) <= percent; }
+    template <class T>
+    void shuffle(std::vector<T>& all) {
+        for (std::size_t n = all.size(); n > 1; --n)
+            std::swap(all[n - 1], all[static_cast<std::size_t>(draw(1, static_cast<int>(n)) - 1)]);
+    }
+    Servers serversInAnyOrder(int count);
+
+    /// Plays the first lines of the script. They begin with its settings.
+    void setUp(const std::vector<std::string>& lines);
+    /// Plays the situation's history, and then `lines`. Returns nothing if the situation cannot arise.
+    std::optional<StartingState> setUp(const Situation& situation, std::vector<std::string> lines);
+
+    /// Takes the actions between the next question and its answer. It is valid from setUp() to the next ask().
+    quiz::DryRun& run() { return *m_run; }
+    /// Adds the question about what run() has played, with all of its options. The one that holds needs a reason.
+    void ask(const Draft& draft);
+
+    /// Returns nothing if a line has failed, or if the run has contradicted a reason.
+    std::optional<std::string> finish() const;
+
+private:
+    void goOnFrom(const Lab& lab);
+
+    Prng& m_random;
+    bool m_isBasic;
+    const Wording& m_wording;
+    std::unique_ptr<const Lab> m_asked;
+    std::optional<quiz::DryRun> m_run;
+    std::string m_lines;
+    int m_questions = 0;
+    bool m_hasFailed = false;
+};
+
+/// Returns S1, S2 and so on.
+Servers firstServers(int count);
+Servers sortedServers(Servers servers);
+inline Situation::Server& rowOf(Situation& situation, ServerId server) {
+    return situation.servers[static_cast<std::size_t>(server.value - 1)];
+}
+
+// Each Skill has one of these functions.
+void quorum(ProblemWriter& writer);
+void election(ProblemWriter& writer);
+void vote(ProblemWriter& writer);
+void commit(ProblemWriter& writer);
+void nextZxid(ProblemWriter& writer);
+void survival(ProblemWriter& writer);
+void catchingUp(ProblemWriter& writer);
+void read(ProblemWriter& writer);
+void session(ProblemWriter& writer);
+void watch(ProblemWriter& writer);
+void lock(ProblemWriter& writer);
+
+}  // namespace zab::practice
