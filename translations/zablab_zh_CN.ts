@@ -6148,6 +6148,18 @@
         <source>Last zxids at the start: %1.</source>
         <translation>开始时最后的 zxid：%1。</translation>
     </message>
+    <message>
+        <source>Answer key for sheet %1: do not distribute</source>
+        <translation>第 %1 份的答案：请勿分发</translation>
+    </message>
+    <message>
+        <source>ZooKeeper problems, sheet %1</source>
+        <translation>ZooKeeper 练习题，第 %1 份</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>姓名：</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>
@@ -37124,6 +37136,32 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>--paper takes a4 or letter, not &apos;%1&apos;.</source>
         <translation>--paper 的值应为 a4 或 letter，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>There is no skill &apos;%1&apos;. The skills are: %2.</source>
+        <translation>没有名为“%1”的技能。技能有：%2。</translation>
+    </message>
+    <message>
+        <source>Instead of FILE, draw a problem for each of these skills:
+all, or names with commas, such as election,catching-up</source>
+        <translation>不使用 FILE，而是为这些技能各出一道题：
+all，或用逗号分隔的名称，如 election,catching-up</translation>
+    </message>
+    <message>
+        <source>Number of different sheets with problems (default: 1)</source>
+        <translation>练习题的份数，每份各不相同（默认：1）</translation>
+    </message>
+    <message>
+        <source>Seed of the first sheet (default: 1001)</source>
+        <translation>第一份的种子（默认：1001）</translation>
+    </message>
+    <message>
+        <source>--problems needs no file, and writes only PDF.</source>
+        <translation>--problems 不需要文件，并且只能输出 PDF。</translation>
+    </message>
+    <message>
+        <source>--sheets and --seed need --problems.</source>
+        <translation>--sheets 和 --seed 需要与 --problems 一起使用。</translation>
     </message>
 </context>
 <context>

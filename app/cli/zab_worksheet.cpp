@@ -5,6 +5,9 @@
 #include "app/cli/common/zab_syntax.h"
 #include "engine/core/platform/console.h"
 #include "ui/drawing/theme/fonts.h"
+#include "ui/features/course/skills.h"
+#include "ui/features/export/problem_pages.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/features/worksheet/worksheet_file.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/language.h"
@@ -14,11 +17,34 @@
 namespace zab {
 namespace {
 
+constexpr int kMostSheets = 500;
+/// A student's own problems count up from 1, so a sheet does not begin there.
+constexpr int kFirstSheet = 1001;
+
 struct WorksheetWords {
     QString file, out, language;
     std::optional<QString> branch;
     SheetSide side = SheetSide::Blanks;
+    std::vector<Skill> skills;
+    std::optional<int> sheets, seed;
 };
+
+std::vector<Skill> readSkills(WordReader& reader) {
+    const QString names = reader.value().toLower();
+    if (names == u"all") return allSkills();
+    std::vector<Skill> skills;
+    for (const QString& name : names.split(u',')) {
+        if (const std::optional<Skill> skill = skillNamed(name.trimmed().toStdString())) {
+            if (std::ranges::count(skills, *skill) == 0) skills.push_back(*skill);
+            continue;
+        }
+        QStringList known;
+        for (const Skill skill : allSkills()) known << QString::fromUtf8(skillId(skill).data());
+        reader.fail(QCoreApplication::translate("zab", "There is no skill '%1'. The skills are: %2.")
+                        .arg(name.left(40), known.join(QLatin1String(", "))));
+    }
+    return skills;
+}
 
 const Syntax<WorksheetWords>& worksheetSyntax() {
     static const Syntax<WorksheetWords> syntax{
@@ -37,6 +63,15 @@ const Syntax<WorksheetWords>& worksheetSyntax() {
                 {"--branch", "B",
                  QT_TRANSLATE_NOOP("zab", "Use this branch of the file (by name, or by number starting at 1)"),
                  [](auto& o, auto& in) { o.branch = in.value(); }},
+                {"--problems", "SKILLS",
+                 QT_TRANSLATE_NOOP(
+                     "zab",
+                     "Instead of FILE, draw a problem for each of these skills:\nall, or names with commas, such as election,catching-up"),
+                 [](auto& o, auto& in) { o.skills = readSkills(in); }},
+                {"--sheets", "N", QT_TRANSLATE_NOOP("zab", "Number of different sheets with problems (default: 1)"),
+                 [](auto& o, auto& in) { o.sheets = in.integer(1, kMostSheets); }},
+                {"--seed", "N", QT_TRANSLATE_NOOP("zab", "Seed of the first sheet (default: 1001)"),
+                 [](auto& o, auto& in) { o.seed = in.integer(1, ProblemName::kMostSeed - kMostSheets); }},
             },
         .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },
     };
@@ -47,7 +82,12 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
     WorksheetWords read;
     WordReader reader(words, problem);
     readWords(worksheetSyntax(), reader, read);
-    if (read.file.isEmpty())
+    const bool isPdf = read.out.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive);
+    if (!read.skills.empty() && (!read.file.isEmpty() || read.branch || !isPdf))
+        reader.fail(QCoreApplication::translate("zab", "--problems needs no file, and writes only PDF."));
+    if (read.skills.empty() && (read.sheets || read.seed))
+        reader.fail(QCoreApplication::translate("zab", "--sheets and --seed need --problems."));
+    if (read.file.isEmpty() && read.skills.empty())
         reader.fail(QCoreApplication::translate("zab", "No file given. Usage: zab worksheet FILE --out OUT.pdf"));
     if (!isWorksheetName(read.out))
         reader.fail(QCoreApplication::translate("zab", "--out takes a file name ending in .pdf or .html."));
@@ -58,6 +98,15 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
     return read;
 }
 
+QString writeProblemSheets(const WorksheetWords& read) {
+    const QPageSize paper(usualPaper());
+    std::vector<Picture> pages;
+    for (int sheet = 0; sheet < read.sheets.value_or(1); ++sheet)
+        std::ranges::move(problemPages(read.skills, read.seed.value_or(kFirstSheet) + sheet, read.side, paper),
+                          std::back_inserter(pages));
+    return writeWholeFile(read.out, pdfOf(pages, paper));
+}
+
 }  // namespace
 
 QString worksheetHelp() { return helpOf(worksheetSyntax()); }
@@ -65,14 +114,15 @@ QString worksheetHelp() { return helpOf(worksheetSyntax()); }
 int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     QString problem;
     const WorksheetWords read = parseWorksheetWords(words, problem);
-    std::optional<Script> script = problem.isEmpty() ? readOneScript(read.file, read.branch, problem) : std::nullopt;
-    if (!script) return badInput(problem);
-    const Worksheet sheet = worksheetOf(*script);
+    const bool hasFile = problem.isEmpty() && read.skills.empty();
+    const std::optional<Script> script = hasFile ? readOneScript(read.file, read.branch, problem) : std::nullopt;
+    if (!problem.isEmpty()) return badInput(problem);
+    const Worksheet sheet = script ? worksheetOf(*script) : Worksheet();
     const QString flaw = engineSentence(sheet.scenario.ensemble.myIds.in(sheet.problem));
     if (sheet.isBadInput) return badInput(flaw);
 
     if (!read.language.isEmpty()) texts.use(read.language);
-    const QString reason = writeWorksheet(sheet, read.side, read.out);
+    const QString reason = script ? writeWorksheet(sheet, read.side, read.out) : writeProblemSheets(read);
     texts.use(Language::ofSystem());
     if (!reason.isEmpty())
         return badInput(

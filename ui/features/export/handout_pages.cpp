@@ -3,26 +3,19 @@
 
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/simulator/verdicts/clauses.h"
-#include "ui/drawing/scene/shape_builder.h"
-#include "ui/drawing/scene/text_fit.h"
+#include "ui/features/export/page_writer.h"
 #include "ui/features/export/question_sections.h"
-#include "ui/features/export/still_pictures.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/experiment_words.h"
-
-#include <climits>
-#include <cmath>
 
 namespace zab {
 
 namespace {
 
-class HandoutWriter {
+class HandoutWriter : PageWriter {
 public:
-    HandoutWriter(const Look& look, const QPageSize& paper)
-        : m_look{.size = {kWidth, kPictureHeight}, .kind = look.kind, .showsEverything = look.showsEverything},
-          m_page(paper.size(QPageSize::Point).scaled(kWidth + 2 * kMargin, 0, Qt::KeepAspectRatioByExpanding)) {}
+    using PageWriter::PageWriter;
 
     std::vector<Picture> write(const Lecture& lecture, const Pulse& pulse) {
         const QString title = handoutTitleOf(lecture);
@@ -34,53 +27,10 @@ public:
             addChapter(chapter, handoutHeadingOf(chapter, lecture));
         }
         addLines(lecture.closingWords());
-        endBlock();
-        for (std::size_t i = 0; i < m_pages.size(); ++i) {
-            const QString place = QStringLiteral("%1 / %2").arg(i + 1).arg(m_pages.size());
-            m_pages[i].add(lineOf(place, FontRole::Body, Ink::TextSoft, kSmallPixels),
-                           {kMargin, m_page.height() - kMargin});
-        }
-        m_pages.front().title = title;
-        return std::move(m_pages);
+        return takePages(title);
     }
 
 private:
-    // Two results fit on a page of either paper, and an answer is printed at about 10 points.
-    static constexpr int kWidth = 1100, kPictureHeight = 520, kMargin = 75, kGap = 22;
-    static constexpr int kTitlePixels = 32, kHeadingPixels = 24, kBodyPixels = 21, kSmallPixels = 17;
-
-    /// Texts of all sizes begin at the left edge of the pictures.
-    Picture lineOf(const QString& words, FontRole role, Ink ink, int pixels) const {
-        Picture line{{kWidth + 1, std::round(pixels * 1.35)}, m_look.theme.color(Ink::Surface)};
-        ShapeBuilder(m_look.theme, 1)
-            .labelAt(line.groups.emplace_back(), QRectF(QPointF(), line.size), words,
-                     {role, m_look.theme.color(ink), line.ground}, pixels);
-        return line;
-    }
-
-    /// A long text may continue on the next page.
-    void addText(const QString& words, FontRole role, Ink ink, int pixels) {
-        constexpr int kLinesKeptTogether = 12;
-        if (words.isEmpty()) return;
-        const QStringList lines = wrapText(role, pixels, words.simplified(), kWidth, INT_MAX).lines;
-        for (qsizetype i = 0; i < lines.size(); ++i) {
-            if (i >= kLinesKeptTogether) endBlock();
-            m_block.addBelow(lineOf(lines[i], role, ink, pixels));
-        }
-        m_block.size.rheight() += pixels / 2.0;
-    }
-
-    /// What has been collected stays together on one page.
-    void endBlock() {
-        if (m_pages.empty() ||
-            (m_block.size.height() > 0 && m_top + m_block.size.height() > m_page.height() - kMargin)) {
-            m_pages.push_back({m_page, m_look.theme.color(Ink::Surface)});
-            m_top = kMargin;
-        }
-        if (m_block.size.height() > 0) m_pages.back().add(m_block, {kMargin, m_top});
-        m_top += std::exchange(m_block, {{0, 0}, {}}).size.height();
-    }
-
     void addLines(const QStringList& lines, int pixels = kSmallPixels) {
         for (const QString& line : lines) {
             addText(line, FontRole::Body, Ink::TextSoft, pixels);
@@ -100,7 +50,7 @@ private:
         for (const Stop& stop : chapter.stops) {
             if (!sections.empty() && !precedesQuestions(stop, chapter)) continue;
             const bool isOnlyEnd =
-                !hasResults && !chapter.branch().tells && &stop == &chapter.stops.back() && m_pages.empty();
+                !hasResults && !chapter.branch().tells && &stop == &chapter.stops.back() && !hasPages();
             if (stop.number == 0 && !isAtText(stop.still) && !hasBookmark(stop.still) && !isOnlyEnd) continue;
             if (stop.number == 0 && !sections.empty() && !hasBookmark(stop.still)) continue;
             addHeading();
@@ -120,20 +70,20 @@ private:
         addPictureAndAnswer(section.answer->still);
         addOtherTopics(section.otherTopics);
         addLines(section.after);
-        m_top += kGap;
+        addGap(kGap);
     }
 
     /// These stay on the page of the picture that follows them, unless they are many.
     void addLeadingLines(const QStringList& lines) {
         for (const QString& line : lines) {
             addText(line, FontRole::Body, Ink::TextSoft, kSmallPixels);
-            if (m_block.size.height() > kPictureHeight) endBlock();
+            if (blockHeight() > kPictureHeight) endBlock();
         }
     }
 
     void addOtherTopics(const QStringList& answers) {
         for (const QString& answer : answers) {
-            if (m_block.size.height() > m_page.height() / 2) endBlock();
+            if (blockHeight() > pageHeight() / 2) endBlock();
             addText(answer, FontRole::Body, Ink::Text, kSmallPixels);
         }
         endBlock();
@@ -144,11 +94,7 @@ private:
     }
 
     void addPictureAndAnswer(const Batch& still) {
-        Picture view = stagePicture(still, m_look);
-        ShapeBuilder(m_look.theme, 1)
-            .rect(view.groups.emplace_back(), QRectF(QPointF(), view.size), 8, {}, m_look.theme.color(Ink::Line));
-        m_block.addBelow(view);
-        m_block.size.rheight() += kGap / 2.0;
+        addPicture(still);
         addText(sentenceOf(still), FontRole::Strong, Ink::Text, kBodyPixels);
     }
 
@@ -165,7 +111,7 @@ private:
                 addLines(linesOf({one}));
                 continue;
             }
-            m_top += kGap / 2.0;
+            addGap(kGap / 2.0);
             addText(resultLabel(one.result, one.still.trace), FontRole::Strong, Ink::Accent, kBodyPixels);
             addPictureAndAnswer(one.still);
             endBlock();
@@ -185,15 +131,10 @@ private:
                 addLines({QStringLiteral("(%1) ").arg(++number) + lessonText(choice.text)}, kBodyPixels);
         addLines({privateNoteOf(stop)}, kBodyPixels);
         addRoutine(stop.after);
-        m_top += kGap;
+        addGap(kGap);
     }
 
-    Look m_look;
-    QSizeF m_page;
-    Picture m_block{{0, 0}, {}};
-    double m_top = 0;
     int m_questions = 0;
-    std::vector<Picture> m_pages;
 };
 
 }  // namespace

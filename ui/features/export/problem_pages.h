@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Problems on paper: a sheet to fill in, or its key.
+#pragma once
+
+#include "engine/teaching/practice/problem.h"
+#include "ui/drawing/paint/picture.h"
+#include "ui/features/worksheet/worksheet_html.h"
+
+namespace zab {
+
+/// Returns the pages of one sheet in the current language. All its problems have the same seed, which names the sheet.
+std::vector<Picture> problemPages(const std::vector<Skill>& skills, std::int64_t seed, SheetSide side,
+                                  const QPageSize& paper);
+
+}  // namespace zab
