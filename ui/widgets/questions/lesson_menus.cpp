@@ -138,7 +138,9 @@ void LessonMenus::followRun() {
                           progress.beat == progress.beats && !progress.comparison &&
                           (progress.nextBeat.empty() || !lineAfterLastText(*progress.branch.script));
     const CourseLesson* lesson = hasEnded ? courseLessonOf(progress.branch.script->file) : nullptr;
-    if (!m_shell.isOpening() && state.followsLesson) m_seenTexts.insert(progress.beat);
+    // A jump reports the captions that it passes only if it is slow, and nobody reads them.
+    const bool isPassing = m_shell.bench.feed.waits() && !progress.playing;
+    if (!m_shell.isOpening() && state.followsLesson && !isPassing) m_seenTexts.insert(progress.beat);
     // Whoever drags the slider to the end has skipped the questions.
     const auto wasSeen = [this](const CourseLesson::Asked& question) { return m_seenTexts.contains(question.place); };
     if (std::exchange(m_ended, lesson) != lesson && lesson && !isFinished(*lesson) &&
