@@ -19340,7 +19340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Suppose that S3 comes back. Only its log has 1.4, which creates /c. What will happen to 1.4?</source>
-        <translation>假设 S3 回来了。只有它的日志里有创建 /c 的 1.4。1.4 会怎样？</translation>
+        <translation>假设 S3 回来了。只有它的日志里有 1.4（创建 /c）。这条事务会怎样？</translation>
     </message>
     <message>
         <source>All servers get it</source>
@@ -19476,7 +19476,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Every replica applies the same committed writes, in the same order. Hence ZAB: ZooKeeper Atomic Broadcast.</source>
-        <translation>已提交的写入，所有副本都按相同顺序应用。ZAB 因此得名：ZooKeeper 原子广播。</translation>
+        <translation>已提交的写入，所有副本都按相同顺序应用。ZAB 因此得名：ZooKeeper Atomic Broadcast（原子广播）。</translation>
     </message>
     <message>
         <source>S1&apos;s log ends at 2.2, and S3&apos;s log ends at 2.1. Next, all three start together. Who will become the leader?</source>
@@ -26467,6 +26467,26 @@ Screenshots: %1, saved in %2</source>
         <source>Your edit was applied.</source>
         <translation>你的修改已生效。</translation>
     </message>
+    <message>
+        <source>Problems</source>
+        <translation>习题</translation>
+    </message>
+    <message>
+        <source>Practice</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Gives you ten new problems, with your weakest skills first</source>
+        <translation>给你十道新题，从最薄弱的技能开始</translation>
+    </message>
+    <message>
+        <source>A problem on this lesson</source>
+        <translation>本课的习题</translation>
+    </message>
+    <message>
+        <source>Asks a new question with other numbers, and then goes on</source>
+        <translation>用另一组数字出一道新题，然后继续</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -32461,7 +32481,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 from %2</source>
-        <translation>%2 的 %1</translation>
+        <translation>来自 %2 的 %1</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -39248,14 +39268,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>%1 节课</translation>
     </message>
     <message>
-        <source>%1 of %2 done ✓</source>
-        <translation>已完成 %1/%2 ✓</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>已完成 %1/%2</translation>
-    </message>
-    <message>
         <source>Lessons</source>
         <translation>课程</translation>
     </message>
@@ -39265,7 +39277,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>A lecture, server logs, or a zoo.cfg</source>
-        <translation>课堂、服务器日志或 zoo.cfg</translation>
+        <translation>课堂记录、服务器日志或 zoo.cfg</translation>
     </message>
     <message>
         <source>Challenges</source>
@@ -39274,10 +39286,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Here is an ensemble. Can you break it?</source>
         <translation>给你一个集群，你能难倒它吗？</translation>
-    </message>
-    <message>
-        <source>%1 of %2 won</source>
-        <translation>已完成 %1 / %2</translation>
     </message>
     <message>
         <source>Study guide</source>
@@ -39330,6 +39338,26 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>From ZAB to CAP: %1 stops, about %2 minutes</source>
         <translation>从 ZAB 到 CAP：共 %1 站，约 %2 分钟</translation>
+    </message>
+    <message>
+        <source>Challenges: %1 of %2 won</source>
+        <translation>挑战：已赢 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Practice</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Ten new problems, marked by the simulator</source>
+        <translation>十道新题，由模拟器批改</translation>
+    </message>
+    <message>
+        <source>%1 of %2 seen</source>
+        <translation>已看 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Skills solved (3 in a row): %1 of %2</source>
+        <translation>已掌握技能（连对 3 题）：%1 / %2</translation>
     </message>
 </context>
 <context>
@@ -39749,6 +39777,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>Take the tour</source>
         <translation>快速导览</translation>
     </message>
+    <message>
+        <source>Retry a question from a story</source>
+        <translation>重做故事中的一道题</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonRecorder</name>
@@ -39970,6 +40002,14 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>This link is damaged or out of date: the study guide has no entry “%1”.</source>
         <translation>链接已损坏或已过时：学习指南中没有“%1”这一条。</translation>
     </message>
+    <message>
+        <source>This link is damaged or out of date: there is no skill “%1”.</source>
+        <translation>链接已损坏或过期：没有名为“%1”的技能。</translation>
+    </message>
+    <message>
+        <source>This link is damaged: its seed must be a number from 1 to %1.</source>
+        <translation>链接已损坏：种子必须是 1 到 %1 之间的数字。</translation>
+    </message>
 </context>
 <context>
     <name>zab::LivePicture</name>
@@ -40152,12 +40192,12 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>第二个小时（约 %1 分钟）</translation>
     </message>
     <message>
-        <source>Study guide</source>
-        <translation>学习指南</translation>
-    </message>
-    <message>
         <source>Retry missed questions (%1)</source>
         <translation>重做错题（%1）</translation>
+    </message>
+    <message>
+        <source>Practice: ten new problems</source>
+        <translation>练习：十道新题</translation>
     </message>
 </context>
 <context>
@@ -40287,10 +40327,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
 </context>
 <context>
     <name>zab::PlainNarrator</name>
-    <message>
-        <source>%1 still has a quorum, and remains the leader.</source>
-        <translation>%1 仍有过半服务器支持，继续担任 leader。</translation>
-    </message>
     <message>
         <source>Saving a write on %1 now takes %2.</source>
         <translation>现在 %1 保存一次写入需要 %2。</translation>
@@ -40438,6 +40474,33 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Horizontal axis: virtual time in seconds</source>
         <translation>横轴：虚拟时间（秒）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Practice</name>
+    <message>
+        <source>Another problem</source>
+        <translation>再来一题</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>You got %1 of %2 problems right at the first try.</source>
+        <translation>%2 道题中，你有 %1 道一次答对。</translation>
+    </message>
+    <message>
+        <source>Challenge: %1</source>
+        <translation>挑战：%1</translation>
+    </message>
+    <message>
+        <source>Ten more</source>
+        <translation>再来十题</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 <context>
@@ -41891,6 +41954,14 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
         <translation>课程中的问题 · %1
 学习指南中的说法 · %2
 已完成的挑战：%3 个（共 %4 个）。学习进度只保存在这台电脑上。</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3 in a row</source>
+        <translation>%1：连对 %2 / %3</translation>
+    </message>
+    <message>
+        <source>%1: solved ✓</source>
+        <translation>%1：已掌握 ✓</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,7 @@ QString withoutLinkEscapes(QString text) {
 
 QRegularExpressionMatch scriptLinkIn(const QString& text) {
     static const QRegularExpression link(
-        QStringLiteral(R"(#((?:\w+=[\w-]*&){0,8}(?:lesson|challenge|guide)=[^\s#)]*))"));
+        QStringLiteral(R"(#((?:\w+=[\w-]*&){0,8}(?:lesson|challenge|guide|problem)=[^\s#)]*))"));
     return link.match(text);
 }
 
@@ -44,6 +44,7 @@ public:
                 return GuideLink{entry, m_items.hasQueryItem(QStringLiteral("run"))};
             return tr("This link is damaged or out of date: the study guide has no entry “%1”.").arg(item("guide"));
         }
+        if (m_items.hasQueryItem(QStringLiteral("problem"))) return readProblem();
         const bool isLesson = m_items.hasQueryItem(QStringLiteral("lesson"));
         const QString name = item(isLesson ? "lesson" : "challenge"), step = item("step");
         const ShippedScript* shipped = find(isLesson, name);
@@ -61,6 +62,15 @@ public:
     }
 
 private:
+    [[nodiscard]] LinkTarget readProblem() const {
+        const std::optional<Skill> skill = skillNamed(item("problem").toLower().toStdString());
+        if (!skill) return tr("This link is damaged or out of date: there is no skill “%1”.").arg(item("problem"));
+        const qlonglong seed = item("seed").isEmpty() ? 1 : item("seed").toLongLong();
+        if (seed < 1 || seed > ProblemName::kMostSeed)
+            return tr("This link is damaged: its seed must be a number from 1 to %1.").arg(ProblemName::kMostSeed);
+        return ProblemName{*skill, seed};
+    }
+
     [[nodiscard]] QString item(const char* name) const {
         constexpr int kLongestShown = 60;
         return m_items.queryItemValue(QLatin1String(name), QUrl::FullyDecoded).left(kLongestShown);

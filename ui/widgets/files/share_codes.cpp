@@ -5,6 +5,7 @@
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/link.h"
 #include "ui/widgets/guide/guide_page.h"
+#include "ui/widgets/questions/practice.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QClipboard>
@@ -99,6 +100,8 @@ bool ShareCodes::open(const QString& text) {
     }
     if (const auto* guide = std::get_if<GuideLink>(&read)) {
         m_shell.part<GuidePage>().follow(*guide);
+    } else if (const auto* name = std::get_if<ProblemName>(&read)) {
+        m_shell.part<Practice>().open(*name);
     } else if (const auto* link = std::get_if<ScriptLink>(&read)) {
         documents.open(link->path);
         if (link->step > 0) m_shell.bench.client.ask(SeekToCaption{link->step});

@@ -2,6 +2,7 @@
 #include "ui/widgets/home/home_page.h"
 
 #include "engine/runs/document/sandbox.h"
+#include "ui/features/course/skills.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
@@ -31,6 +32,12 @@ bool isSandbox(const BranchInfo& branch) {
     return branch.script && branch.script->title == kSandboxTitle && !branch.tells;
 }
 
+QString solvedText(const std::vector<Skill>& skills) {
+    const auto solved = std::ranges::count_if(skills, [](Skill one) { return StudyRecord::levelOf(one).isSolved(); });
+    const QString text = HomePage::tr("Skills solved (3 in a row): %1 of %2").arg(solved).arg(skills.size());
+    return solved == std::ssize(skills) ? text + QStringLiteral(" ✓") : text;
+}
+
 }  // namespace
 
 HomePage::HomePage(Shell& shell)
@@ -46,6 +53,7 @@ HomePage::HomePage(Shell& shell)
       m_search(new FrameButton),
       m_continue(new FrameButton),
       m_recent(new FrameButton),
+      m_challenges(new FrameButton),
       m_studies(new QCheckBox),
       m_topicGrid(new QGridLayout) {
     setFrameShape(QFrame::NoFrame);
@@ -138,7 +146,10 @@ QLayout* HomePage::makeWays() {
             [this] { m_shell.part<StudyPath>().resume(StudyRecord::currentPath()); });
     m_path->setPrimary(true);
     column->addWidget(m_tour = cardFor("lesson.0"));
-    column->addWidget(m_challenges = cardFor("challenge.continue"));
+    column->addWidget(m_practice = cardFor("practice"));
+    m_challenges->setObjectName(QStringLiteral("challenge.continue"));
+    connect(m_challenges, &QToolButton::clicked, &m_shell.actions.action("challenge.continue"), &QAction::trigger);
+    (new QHBoxLayout(m_practice))->addWidget(m_challenges, 0, Qt::AlignRight | Qt::AlignTop);
     column->addWidget(m_guide = cardFor("faq"));
     column->addWidget(m_open = cardFor("file.open"));
     m_recent->setObjectName(QStringLiteral("recent"));
@@ -239,8 +250,13 @@ void HomePage::refresh() {
     showPath();
     m_tour->setTexts(m_shell.actions.action("lesson.0").text(), tr("If you know ZooKeeper: ZabLab in five minutes"));
     const int won = StudyRecord::challengesWon();
-    m_challenges->setTexts(tr("Challenges"), won == 0 ? tr("Here is an ensemble. Can you break it?")
-                                                      : tr("%1 of %2 won").arg(won).arg(courseChallenges().size()));
+    m_challenges->setText(won == 0 ? tr("Challenges")
+                                   : tr("Challenges: %1 of %2 won").arg(won).arg(courseChallenges().size()));
+    m_challenges->setToolTip(tr("Here is an ensemble. Can you break it?"));
+    const bool hasPracticed =
+        std::ranges::any_of(allSkills(), [](Skill one) { return StudyRecord::levelOf(one).answerNumber > 0; });
+    m_practice->setTexts(tr("Practice"),
+                         hasPracticed ? solvedText(allSkills()) : tr("Ten new problems, marked by the simulator"));
     m_guide->setTexts(tr("Study guide"), tr("Check your notes and interview answers against a simulation"));
     m_open->setTexts(tr("Open a file"), tr("A lecture, server logs, or a zoo.cfg"));
     m_recent->setText(tr("Recent files"));
@@ -271,8 +287,7 @@ void HomePage::showLessons() {
         const auto all = static_cast<int>(std::ranges::count_if(courseLessons(), counts));
         const auto done = std::ranges::count_if(
             courseLessons(), [&](const CourseLesson& l) { return counts(l) && m_lessons.isFinished(l); });
-        return done == 0 ? tr("%1 lessons").arg(all)
-                         : (done == all ? tr("%1 of %2 done ✓") : tr("%1 of %2 done")).arg(done).arg(all);
+        return done == 0 ? tr("%1 lessons").arg(all) : tr("%1 of %2 seen").arg(done).arg(all);
     };
     const CourseLesson* next = m_lessons.nextUnfinished();
     const bool hasBegun =
@@ -289,10 +304,13 @@ void HomePage::showLessons() {
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());
     m_studies->setChecked(study.isChecked());
-    for (std::size_t topic = 0; topic < m_topics.size(); ++topic)
-        m_topics[topic]->setTexts(courseText(courseTopics()[topic]), doneText([topic](const CourseLesson& l) {
-                                      return static_cast<std::size_t>(l.topic) == topic;
-                                  }));
+    for (int topic = 0; HomeCard * card : m_topics) {
+        std::vector<Skill> skills = allSkills();
+        std::erase_if(skills, [topic](Skill one) { return topicOf(one) != topic; });
+        QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });
+        if (hasBegun && !skills.empty()) line += u'\n' + solvedText(skills);
+        card->setTexts(courseText(courseTopics()[static_cast<std::size_t>(topic++)]), line);
+    }
 }
 
 void HomePage::rememberSandbox() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/path_end_page.h"
 
+#include "ui/features/course/skills.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
@@ -14,6 +15,14 @@
 #include <QLabel>
 
 namespace zab {
+namespace {
+
+/// Its goal needs what that hour has taught.
+const CourseChallenge& challengeAfter(const Plan& path) {
+    return challengeFor(&path == &firstHour() ? Skill::Read : Skill::CatchingUp);
+}
+
+}  // namespace
 
 PathEndPage::PathEndPage(Shell& shell)
     : m_shell(shell),
@@ -47,10 +56,12 @@ PathEndPage::PathEndPage(Shell& shell)
     setWidget(content);
     addTakeaways();
 
-    connect(m_onward, &QToolButton::clicked, this,
-            [this] { m_shell.actions.action(&m_paths.endedPath() == &firstHour() ? "path.second" : "faq").trigger(); });
+    connect(m_onward, &QToolButton::clicked, this, [this] {
+        m_shell.actions.action(&m_paths.endedPath() == &firstHour() ? "path.second" : "practice").trigger();
+    });
     connect(m_retry, &QToolButton::clicked, this, [this] { m_paths.retryMissed(m_paths.endedPath()); });
-    connect(m_challenge, &QToolButton::clicked, &shell.actions.action("challenge.continue"), &QAction::trigger);
+    connect(m_challenge, &QToolButton::clicked, this,
+            [this] { m_shell.documents.open(challengeAfter(m_paths.endedPath()).path); });
     connect(m_real, &QToolButton::clicked, &shell.actions.action("help.real"), &QAction::trigger);
     connect(m_home, &QToolButton::clicked, &shell.actions.action("home"), &QAction::trigger);
     connect(m_again, &QToolButton::clicked, this, [this] {
@@ -93,7 +104,8 @@ void PathEndPage::refresh() {
 
 void PathEndPage::showWays(std::size_t missed) {
     const bool isFirst = &m_paths.endedPath() == &firstHour();
-    m_onward->setText(isFirst ? tr("Second hour (about %1 minutes)").arg(secondHour().minutes) : tr("Study guide"));
+    m_onward->setText(isFirst ? tr("Second hour (about %1 minutes)").arg(secondHour().minutes)
+                              : tr("Practice: ten new problems"));
     m_retry->setText(tr("Retry missed questions (%1)").arg(missed));
     m_retry->setVisible(missed > 0);
     m_challenge->setText(tr("Try a challenge"));

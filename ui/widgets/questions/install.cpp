@@ -5,6 +5,7 @@
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/option_row.h"
 #include "ui/widgets/questions/plan_menus.h"
+#include "ui/widgets/questions/practice.h"
 #include "ui/widgets/questions/question_actions.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/questions/study_path.h"
@@ -62,7 +63,7 @@ void installQuestions(Shell& shell) {
     shell.part<CaptionBar>().setOptions(new OptionRow(shell, *poll, *actions, *study));
     auto* lessons = new LessonMenus(shell, *study);
     new PlanMenus(shell, *lessons, *study);
-    new StudyPath(shell, *lessons, *study);
+    new StudyPath(shell, *lessons, *study, *new Practice(shell, *lessons, *study));
 
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",

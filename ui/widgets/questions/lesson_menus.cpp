@@ -20,13 +20,13 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
     shell.actions.add({.id = "lesson.next",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next lesson"),
                        .keys = "Ctrl+PgDown",
-                       .menu = {"lessons", 20},
+                       .menu = {"plans", 0},
                        .isEnabled = [this] { return neighbor(1) != nullptr; }},
                       [this] { openInPlan(*neighbor(1)); });
     shell.actions.add({.id = "lesson.previous",
                        .label = QT_TRANSLATE_NOOP("Shell", "Previous lesson"),
                        .keys = "Ctrl+PgUp",
-                       .menu = {"lessons", 21},
+                       .menu = {"plans", 1},
                        .isEnabled = [this] { return neighbor(-1) != nullptr; }},
                       [this] { openInPlan(*neighbor(-1)); });
     shell.actions.add(
@@ -38,6 +38,9 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
             auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
             connect(map, &StudyMap::saveWanted, this, [this] { m_shell.actions.action("study.save").trigger(); });
             connect(map, &StudyMap::claimsWanted, &m_shell.actions.action("guide.retry"), &QAction::trigger);
+            connect(map, &StudyMap::problemWanted, this, [this](Skill skill) {
+                m_shell.actions.action("problem." + std::string(skillId(skill))).trigger();
+            });
             map->open();
         });
     addProgressFile(shell, study);
@@ -150,10 +153,10 @@ void LessonMenus::followRun() {
     }
     UserMessage message{"lesson", {}};
     // For a newcomer, the last caption is the takeaway, and Next leads on.
-    const bool leadsOn = path() || (lesson && isStory(*lesson));
-    if (hasEnded && !state.isPresenting() && !state.isHome && !(lesson && leadsOn)) {
+    const bool leadsOn = lesson ? path() || isStory(*lesson) : state.isOnPath;
+    if (hasEnded && !state.isPresenting() && !state.isHome && !leadsOn) {
         message = endOfLesson(lesson);
-    } else if (m_study.hasRepeated() && !state.isHome && !state.isOnPath) {
+    } else if (m_study.hasRepeated() && !state.isHome && !(path() && state.isOnPath)) {
         message.text = tr("That was a question you missed earlier.");
         offerRepeat(message, false);
         if (const CourseLesson* next = nextUnfinished())
@@ -192,7 +195,9 @@ void LessonMenus::offerRepeat(UserMessage& message, bool onlyDue) {
             return item.question->text != asking->question->text;
         });
     if (missed.empty()) return;
-    message.offers.push_back({tr("Retry a question from lesson %1").arg(missed.front().lesson->number),
+    const CourseLesson& lesson = *missed.front().lesson;
+    message.offers.push_back({isStory(lesson) ? tr("Retry a question from a story")
+                                              : tr("Retry a question from lesson %1").arg(lesson.number),
                               [this, item = missed.front()] { m_study.study(*item.lesson, item.question); }});
 }
 

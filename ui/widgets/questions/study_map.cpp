@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/study_map.h"
 
+#include "ui/features/course/skills.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/questions/study_mode.h"
@@ -21,6 +22,8 @@ QString wordsOnTile(const CourseLesson& lesson) {
     return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title)
                                                                          : courseText(lesson.idea);
 }
+
+QString skillButtonName(Skill skill) { return QStringLiteral("skill-") + QString::fromUtf8(skillId(skill).data()); }
 
 /// A lesson by its idea, with a sign for each of its questions: a tick, a cross, or an empty ring.
 class IdeaTile : public QAbstractButton {
@@ -120,22 +123,38 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     resize((QSize(62, 39) * fontMetrics().height()).boundedTo(window.size() * 0.96));
 }
 
-/// A row for each topic.
+/// A row for each topic, with its skills and its lessons.
 QWidget* StudyMap::makeMap(const Appearance& appearance) {
     auto* map = new QWidget;
     auto* grid = new QGridLayout(map);
     grid->setContentsMargins({});
     std::vector<int> columns(courseTopics().size());
+    std::vector<QVBoxLayout*> heads;
     for (const CourseLesson& lesson : courseLessons()) {
         int& column = columns.at(static_cast<std::size_t>(lesson.topic));
-        if (column == 0)
-            grid->addWidget(new QLabel(courseText(courseTopics()[static_cast<std::size_t>(lesson.topic)])),
-                            lesson.topic, 0);
+        if (column == 0) {
+            QVBoxLayout* head = heads.emplace_back(new QVBoxLayout);
+            head->setAlignment(Qt::AlignVCenter);
+            head->setSpacing(2);
+            head->addWidget(new QLabel(courseText(courseTopics()[static_cast<std::size_t>(lesson.topic)])));
+            grid->addLayout(head, lesson.topic, 0);
+        }
         auto* tile = new IdeaTile(appearance, lesson);
         grid->addWidget(tile, lesson.topic, ++column);
         connect(tile, &QAbstractButton::clicked, this, [this, &lesson] {
             accept();
             m_study.study(lesson);
+        });
+    }
+    for (const Skill skill : allSkills()) {
+        auto* button = new QPushButton;
+        button->setObjectName(skillButtonName(skill));
+        button->setAutoDefault(false);
+        heads.at(static_cast<std::size_t>(topicOf(skill)))->addWidget(button);
+        connect(button, &QPushButton::clicked, this, [this, skill] {
+            accept();
+            m_study.setOn(true);
+            emit problemWanted(skill);
         });
     }
     return map;
@@ -147,14 +166,23 @@ void StudyMap::showRecord() {
         return tr("Correct: %1. Incorrect: %2. Not asked yet: %3.").arg(right).arg(wrong).arg(open);
     };
     int right = 0, wrong = 0, open = 0;
-    for (const CourseLesson& lesson : courseLessons()) {
+    for (const CourseLesson* one : storiesAndLessons()) {
+        const CourseLesson& lesson = *one;
         const int r = StudyRecord::count(lesson, Right), w = StudyRecord::count(lesson, Wrong),
                   o = StudyRecord::count(lesson, NotAsked);
+        right += r, wrong += w, open += o;
+        if (isStory(lesson)) continue;
         auto* tile = findChild<QAbstractButton*>(QStringLiteral("idea%1").arg(lesson.number));
         tile->setAccessibleName(tr("%1. %2").arg(lesson.number).arg(wordsOnTile(lesson)));
         tile->setAccessibleDescription(inWords(r, w, o));
         tile->update();
-        right += r, wrong += w, open += o;
+    }
+    for (const Skill skill : allSkills()) {
+        const StudyRecord::SkillLevel level = StudyRecord::levelOf(skill);
+        const QString streak =
+            tr("%1: %2 of %3 in a row").arg(skillName(skill)).arg(level.streak).arg(StudyRecord::kStreakToSolve);
+        findChild<QPushButton*>(skillButtonName(skill))
+            ->setText(level.isSolved() ? tr("%1: solved ✓").arg(skillName(skill)) : streak);
     }
     const int missedClaims = StudyRecord::countClaims(Wrong);
     const QString claims = inWords(StudyRecord::countClaims(Right), missedClaims, StudyRecord::countClaims(NotAsked));

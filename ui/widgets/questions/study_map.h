@@ -2,6 +2,8 @@
 // The ideas of the course as a map, and how far somebody has come with each.
 #pragma once
 
+#include "engine/teaching/practice/problem.h"
+
 #include <QDialog>
 
 class QLabel;
@@ -19,6 +21,7 @@ public:
     StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window);
 
 signals:
+    void problemWanted(zab::Skill skill);
     void saveWanted();
     void claimsWanted();
 

@@ -84,7 +84,7 @@ void StudyMode::choose(std::size_t option) {
     const bool isFirst = !m_attempt.first, right = option == question.right;
     (isFirst ? m_attempt.first : m_attempt.second) = option;
     if (isFirst && m_attempt.counts) {
-        StudyRecord::note(question.text, right, QDate::currentDate());
+        if (!m_mark(right)) StudyRecord::note(question.text, right, QDate::currentDate());
         emit recordChanged();
     }
     const bool hintsFirst = isFirst && leadsToSecondTry(question, option);

@@ -6,6 +6,7 @@
 
 #include <QObject>
 
+#include <functional>
 #include <optional>
 
 namespace zab {
@@ -28,6 +29,8 @@ public:
     /// Turns study mode on, unless the user has turned it off before.
     void setOnUnlessChosen();
     void choose(std::size_t option);
+    /// `mark` learns whether each first answer was right. If it returns true, it has recorded the answer itself.
+    void setMarker(std::function<bool(bool)> mark) { m_mark = std::move(mark); }
     /// Returns the student's first choice at the current question.
     std::optional<std::size_t> firstChoice() const;
     /// 1 for the first choice, 2 for another one after the hint, else 0.
@@ -61,6 +64,7 @@ private:
     Poll& m_poll;
     const CourseLesson::Asked* m_repeated = nullptr;
     Attempt m_attempt;
+    std::function<bool(bool)> m_mark;
 };
 
 }  // namespace zab

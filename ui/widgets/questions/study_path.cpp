@@ -3,13 +3,14 @@
 
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/questions/practice.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 
 namespace zab {
 
-StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study)
-    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
+StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Practice& practice)
+    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study), m_practice(practice) {
     shell.actions.add({.id = "path",
                        .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
@@ -22,6 +23,8 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study)
                        .menu = {"lessons.start", 1}},
                       [this] { resume(secondHour()); });
     shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
+    connect(&shell.documents, &Documents::opened, this,
+            [this] { m_hasTakenPath = StudyRecord::isFinished(firstHour()); });
     connect(&shell, &Shell::refreshed, this, &StudyPath::followRun);
 }
 
@@ -63,10 +66,14 @@ QString StudyPath::placeText(std::size_t stop) const {
 void StudyPath::rejoin() {
     const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
     if (!opened || !opened->script) return;
+    const std::optional<Skill> skill = m_practice.recognize(*opened->script);
     for (const Plan& path : coursePaths()) {
         const std::optional<StudyRecord::Place> place = StudyRecord::place(path);
         if (!place || StudyRecord::isFinished(path)) continue;
-        if (courseLessonOf(opened->script->file) != path.stops()[place->stop]) continue;
+        const bool isItsProblem =
+            skill && std::ranges::count(exercisesAfter(path, place->stop), *skill, &Exercise::skill) > 0;
+        if (isItsProblem) m_practice.setSequel([this, &path, stop = place->stop] { leaveStop(path, stop); });
+        else if (courseLessonOf(opened->script->file) != path.stops()[place->stop]) continue;
         m_lessons.setPlan(&path);
         m_study.setOnUnlessChosen();
     }
@@ -89,12 +96,14 @@ void StudyPath::followRun() {
     if (!m_shell.bench.feed.waits() && std::exchange(m_mayRejoin, false)) rejoin();
     const std::optional<std::size_t> stop = shownStop();
     // A branch that keeps the lesson's picture is still a part of that lesson.
-    const bool keepsPicture = progress.simpleDetails != progress.details;
-    const BranchInfo& told = keepsPicture ? progress.branches.front() : progress.branch;
+    const BranchInfo& told = progress.keepsLessonLook ? progress.branches.front() : progress.branch;
     const CourseLesson* lesson = told.script ? courseLessonOf(told.script->file) : nullptr;
-    m_shell.mode.set(&WindowState::isOnPath, stopOf(told).has_value());
+    const bool isProblem = m_practice.hasProblem() && told.id == BranchInfo::kLesson;
+    // The other lessons would otherwise bring all the controls at once.
+    const bool followsPath = lesson && told.id == BranchInfo::kLesson && m_hasTakenPath && m_study.isAlone();
+    m_shell.mode.set(&WindowState::isOnPath, stopOf(told) || isProblem || followsPath);
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
-    m_shell.frame.setPlace(stop ? placeText(*stop) : QString());
+    m_shell.frame.setPlace(stop ? placeText(*stop) : m_practice.placeText());
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
@@ -113,20 +122,27 @@ bool StudyPath::leaveEndedLesson() {
         retry(m_retried + 1);
         return true;
     }
+    if (m_practice.leaveEndedProblem()) return true;
     if (!m_lessons.endedLesson()) return false;
     if (m_shell.mode.state().isPresenting() && !m_lessons.plan()) return false;
     if (m_shell.mode.state().isRunOfGuide) return false;
-    const CourseLesson* next = m_lessons.following();
-    if (next) {
-        m_lessons.openInPlan(*next);
-    } else if (shownStop()) {
+    if (const std::optional<std::size_t> stop = shownStop()) {
         const Plan& path = *m_lessons.path();
-        StudyRecord::notePlace(path, {path.stops().size()});
-        showEnd(path);
-    } else if (m_study.isAlone()) {
-        m_shell.actions.action("home").trigger();
+        m_practice.give(m_study.isAlone() ? exercisesAfter(path, *stop) : std::vector<Exercise>(),
+                        [this, &path, stop] { leaveStop(path, *stop); });
+        return true;
     }
+    const CourseLesson* next = m_lessons.following();
+    if (next) m_lessons.openInPlan(*next);
+    else if (m_study.isAlone()) m_shell.actions.action("home").trigger();
     return next || m_shell.mode.state().isHome;
+}
+
+void StudyPath::leaveStop(const Plan& path, std::size_t stop) {
+    const std::vector<const CourseLesson*> stops = path.stops();
+    if (stop + 1 < stops.size()) return m_lessons.openInPlan(*stops[stop + 1]);
+    StudyRecord::notePlace(path, {stops.size()});
+    showEnd(path);
 }
 
 void StudyPath::showEnd(const Plan& path) {

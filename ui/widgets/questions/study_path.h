@@ -10,6 +10,7 @@
 namespace zab {
 
 class LessonMenus;
+class Practice;
 class Shell;
 class StudyMode;
 struct BranchInfo;
@@ -17,7 +18,7 @@ struct BranchInfo;
 class StudyPath : public QObject {
     Q_OBJECT
 public:
-    StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study);
+    StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Practice& practice);
 
     /// Opens the place at which the student left off.
     void resume(const Plan& path);
@@ -37,6 +38,7 @@ private:
     void rejoin();
     void followRun();
     bool leaveEndedLesson();
+    void leaveStop(const Plan& path, std::size_t stop);
     bool isRetrying() const;
     void retry(std::size_t index);
     QString placeText(std::size_t stop) const;
@@ -45,11 +47,13 @@ private:
     Shell& m_shell;
     LessonMenus& m_lessons;
     StudyMode& m_study;
+    Practice& m_practice;
     std::optional<StudyRecord::Place> m_noted;
     const Plan* m_ended = &firstHour();
     std::vector<StudyRecord::Item> m_retries;
     std::size_t m_retried = 0;  ///< This is the index of the question that is open.
     bool m_mayRejoin = false;
+    bool m_hasTakenPath = false;  ///< The student had finished the first hour when the lesson was opened.
 };
 
 }  // namespace zab

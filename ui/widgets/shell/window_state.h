@@ -25,7 +25,7 @@ struct WindowState {
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
-    bool isOnPath = false;           ///< The lesson is a stop of the first or the second hour.
+    bool isOnPath = false;           ///< The lesson is a stop of the two hours, a problem, or what follows them.
     bool isStory = false;            ///< The lesson is a story, on a path or not.
     bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting

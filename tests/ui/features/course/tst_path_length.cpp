@@ -3,7 +3,7 @@
 #include "engine/runs/playback/movement.h"
 #include "engine/runs/playback/playback.h"
 #include "tests/engine/script_of.h"
-#include "ui/features/course/curriculum.h"
+#include "ui/features/course/skills.h"
 #include "ui/views/motion/motion.h"
 #include "ui/views/views.h"
 
@@ -84,6 +84,11 @@ private slots:
                 const Script script = tests::scriptOf(file.readAll().toStdString());
                 rest += secondsAtRest(script) / 60;
                 motion += secondsOfMotion(script) / 60;
+                if (const std::optional<Exercise> exercise = exerciseOf(*stop)) {
+                    const Script problem = problemScript({exercise->skill, 1, exercise->isBasic});
+                    rest += secondsAtRest(problem) / 60;
+                    motion += secondsOfMotion(problem) / 60;
+                }
             }
             qInfo("%s: %.1f minutes at rest, and %.1f in motion", path.pathId, rest, motion);
             stated << path.minutes;

@@ -176,7 +176,7 @@ private slots:
         }
         click("home");
         QCOMPARE(button("continue")->text(), "Continue with lesson 2");
-        QCOMPARE(button("done")->text(), "2 of 20 done");
+        QCOMPARE(button("done")->text(), "2 of 20 seen");
         click("done");
         QVERIFY(m_window->findChild<StudyMap*>());
         StudyRecord::erase();

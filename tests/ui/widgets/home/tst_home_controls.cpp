@@ -74,7 +74,7 @@ private slots:
         StudyRecord::notePlace(firstHour(), {firstHour().stops().size()});
         trigger("path");
         click("path.challenge");
-        expectOpen(courseChallenges().front().path);
+        expectOpen("07-old-value.lab");
         trigger("path");
         click("path.home");
         QCOMPARE(button("path")->text(), "Next: the second hour");
@@ -101,7 +101,7 @@ private slots:
         chooseIn("challenges", "Copy the share codes");
         QCOMPARE(QGuiApplication::clipboard()->text(), "zab1:second zab1:third");
         trigger("home");
-        QCOMPARE(button("challenge.continue")->accessibleDescription(), QString("2 of %1 won").arg(all.size()));
+        QCOMPARE(button("challenge.continue")->text(), QString("Challenges: 2 of %1 won").arg(all.size()));
     }
 
     void theProgressIsSummedUpSavedAndRetried() {

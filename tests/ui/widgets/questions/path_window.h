@@ -22,6 +22,7 @@ protected:
 
     const WindowState& state() const { return shell().mode.state(); }
     QString lesson() const { return m_window->documents().name(); }
+    bool isAtProblem() const { return !state().isHome && lesson().startsWith(u"problem-"); }
     CaptionLabel& captionLabel() const { return *m_window->findChild<CaptionLabel*>("caption"); }
 
     static QStringList stopsOf(const Plan& path) {
@@ -90,7 +91,7 @@ protected:
         QList<Screen> screens;
         QStringList motion;
         const QString stop = lesson();
-        for (int presses = 0; !state().isPathEnd && lesson() == stop && presses < kMostPresses; ++presses) {
+        for (int presses = 0; !state().isHome && lesson() == stop && presses < kMostPresses; ++presses) {
             if (Screen seen = screen(motion); screens.isEmpty() || screens.back().where != seen.where) {
                 screens << std::move(seen);
                 look();
@@ -98,6 +99,9 @@ protected:
             motion = watchMotion(keyToGoOn());
         }
         return screens;
+    }
+    void solveProblems() {
+        while (isAtProblem()) walk();
     }
     void goTo(const QString& words) {
         for (int presses = 0; presses < 200 && !caption().contains(words); ++presses) press(keyToGoOn());

@@ -30,6 +30,7 @@ private slots:
     void theKeyboardLeadsFromTheFirstHourIntoTheSecond() {
         beginAt("16-lock-chain.lab");
         walk();
+        solveProblems();
         QVERIFY(state().isPathEnd && !button("path.retry"));
         tabTo("path.onward");
         press(Qt::Key_Space);
@@ -85,12 +86,12 @@ private slots:
         QVERIFY(!StudyRecord::isFinished(firstHour()));
     }
 
-    void theLastPageLeadsToTheGuideAndToARealZooKeeper() {
+    void theLastPageLeadsToPracticeAndToARealZooKeeper() {
         finish(firstHour());
         beginAt("story-cap.lab");
         walk();
         click("path.onward");
-        QVERIFY(shell().mode.layout().guide);
+        QVERIFY(isAtProblem());
         trigger("home");
         click("path");
         click("path.real");

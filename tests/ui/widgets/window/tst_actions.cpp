@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The actions of the menus File, View and Help, and a reminder to test each new action.
 #include "tests/ui/widgets/controls_fixture.h"
+#include "ui/features/course/skills.h"
 #include "ui/widgets/files/export_dialog.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
@@ -63,7 +64,9 @@ private slots:
         // Other tests go through these families by number or by label.
         const QRegularExpression family(R"(^(lesson\.story-.+|(lesson\.|step\.size|question\.option)\d+)$)");
         // Only tests/desktop has two screens to swap.
-        const QStringList exempt{"presenter.swap"};
+        QStringList exempt{"presenter.swap"};
+        // tst_practice goes through the skills.
+        for (const Skill skill : allSkills()) exempt << QString("problem.") + skillId(skill).data();
         const QString sources = testSources();
         QStringList unnamed;
         for (const ActionSpec& spec : shell().actions.specs()) {
