@@ -146,6 +146,8 @@ inBrowsers((test) => {
             () => open("#lesson=1&step=2", "show.election"),
             () => open("#lesson=consistent-or-available&step=3"),
             () => open("#lesson=1&step=3"),
+            () => open("#lesson=5"),
+            () => open("#problem=election"),
             () => open("#lesson=9&step=2", "write", "branch.compare"),
             () => open("#challenge=acknowledged-write", "show.overview", "challenge.impossible"),
             async () => {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `./lab test web budgets`: the download, the time to the first picture, and a frame's time beside the native one.
+// `./lab test web budgets`: the download, the time to the first picture and to a problem, and a frame's time beside the
+// native one.
 import { native, Visit } from "./site.js";
 
 const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -31,6 +32,27 @@ async function firstVisit(name, then) {
     return seconds;
 }
 
+/** The time runs from the request until the picture after the problem's title has appeared. */
+async function measureProblems(name, tab) {
+    const skills = (await tab.app("actions")).filter(({ id }) => /^problem\.(?!here|skip)/.test(id));
+    const medians = [];
+    for (const { id } of skills) {
+        const times = [];
+        while (times.length < 5) {
+            times.push(await tab.page.evaluate(async (action) => {
+                const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+                const before = await window.zablab("state"), start = performance.now();
+                await window.zablab("trigger", action);
+                for (let now = before; now.title === before.title || now.waits; now = await window.zablab("state")) await frame();
+                return performance.now() - start;
+            }, id));
+            await tab.rest();
+        }
+        medians.push(median(times));
+    }
+    show(`${name}, ms to a problem of the slowest skill`, Math.max(...medians), 200);
+}
+
 async function measureFrames(name, tab, visit) {
     show(`${name}, MB before the first picture`, visit.server.served.reduce((sum, { bytes }) => sum + bytes / 1e6, 0), 8.5);
     await tab.click("sandbox.open");
@@ -51,7 +73,8 @@ async function measureFrames(name, tab, visit) {
 }
 
 for (const name of ["chromium", "firefox"]) {
-    const seconds = [await firstVisit(name), await firstVisit(name), await firstVisit(name, measureFrames.bind(null, name))];
+    const seconds = [await firstVisit(name), await firstVisit(name, measureProblems.bind(null, name)),
+        await firstVisit(name, measureFrames.bind(null, name))];
     show(`${name}, seconds to the first picture`, median(seconds), 3);
 }
 process.exitCode = isOver ? 1 : 0;

@@ -86,6 +86,32 @@ inBrowsers((test) => {
         });
     }
 
+    test("a problem of each skill works by touch on a phone", async (visit) => {
+        const [width, height] = [390, 780];
+        const tab = await visit.open("#problem=election&seed=1", { viewport: { width, height, hasTouch: true, isMobile: true } });
+        const tap = async (name) => {
+            const [x, y] = await tab.place(name);
+            assert.ok(x > 0 && x < width && y > 0 && y < height, `${name} is at ${x}, ${y}`);
+            await tab.page.touchscreen.tap(x, y);
+            await tab.drawn();
+            return tab.rest();
+        };
+        const mustThinkAgain = (state) => state.messages.some((text) => text.startsWith("Think again"));
+        await tab.hurry();
+        assert.ok(mustThinkAgain(await tap(["server", 2])));
+        await tap(["server", 3]);
+        await tab.until((state) => state.lessonStep > 1 && state.leaders.includes(3));
+
+        const skills = (await tab.app("actions")).filter(({ id }) => /^problem\.(?!here|skip)/.test(id));
+        assert.equal(skills.length, 11);
+        for (const { id } of skills) {
+            await tab.app("trigger", id);
+            const asked = await tab.rest();
+            if (mustThinkAgain(await tap("option1"))) await tap("option2");
+            await tab.until((state) => state.title === asked.title && state.lessonStep > asked.lessonStep);
+        }
+    });
+
     for (const [hour, stops] of [["first", 10], ["second", 11]]) {
         test(`the ${hour} hour works by touch on a phone, and a reload keeps the place`, async (visit) => {
             const [width, height] = [390, 780];
@@ -107,6 +133,10 @@ inBrowsers((test) => {
             const titles = new Set();
             for (let taps = 0, option = 0; !state.isHome; ++taps) {
                 assert.ok(taps < 400, state.caption);
+                if (state.title.startsWith("Your turn")) {
+                    state = await tap("problem.skip");
+                    continue;
+                }
                 if (!titles.has(state.title) && titles.add(state.title).size === 3) {
                     const before = await tap("run.next");
                     // A reload resumes from the journal, which is written only a few times a second.
