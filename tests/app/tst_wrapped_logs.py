@@ -98,7 +98,7 @@ class Wrapped(Logs):
         self.assertEqual(self.problems({"zk.log": wrapped(log, fold, 80)}), ["too-many-files"])
 
     def test_text_below_the_longest_line_stays_apart(self):
-        for width in (81, 90, 121):
+        for width in (80, 90, 100, 120):
             for times in (1, 9):
                 message = "Disk is odd".ljust(width + 1 - len(server("")), "d")
                 found = self.found("".join(server(message, at) + "and then it hung\n" for at in range(times)))

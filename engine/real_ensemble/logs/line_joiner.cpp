@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/line_joiner.h"
 
+#include "engine/real_ensemble/logs/prose.h"
 #include "engine/real_ensemble/logs/text/line_stream.h"
 
 #include <algorithm>
@@ -55,10 +56,10 @@ bool beginsLogLine(std::string_view row, LogLineParser& parser) {
 }
 
 /// A longest line rarely has a terminal's default width by chance, whereas any text can have a ragged edge.
-std::size_t breaksThatProve(LineWrap wrap) {
+std::size_t breaksThatProve(LineWrap wrap, bool mayAllBeNotes) {
     constexpr std::array<std::size_t, 4> kDefaultWidths{80, 100, 120, 132};
     if (wrap.isAtSpaces) return 5;
-    return std::ranges::count(kDefaultWidths, wrap.width) > 0 ? 1 : 2;
+    return std::ranges::count(kDefaultWidths, wrap.width) > 0 && !mayAllBeNotes ? 1 : 2;
 }
 
 /// A block of rows, which may be whole lines or pieces of them.
@@ -172,11 +173,18 @@ private:
         return 4 * ragged.size() > flush.size();
     }
 
+    /// A person's note has only words and their punctuation, and no phrase that the reader knows.
+    bool mayBeNote(std::string_view text) {
+        m_signs.clear();
+        m_signs.scan(text);
+        return isProse(text) || (m_signs.size() == 0 && text.find_first_of(":@=[]()/") == std::string_view::npos);
+    }
+
     /// Any log has a longest line, and other text may follow it. So it takes a join that makes sense, or enough
     /// different rows that end at the edge.
     bool shows(LineWrap wrap) {
         std::set<std::string> misfits;
-        bool isRest = false;
+        bool isRest = false, mayAllBeNotes = true;
         for (std::size_t i = 0; i < m_rows.size(); ++i) {
             const LogRow& row = m_rows[i];
             if (!row.beginsLine && !isRest) continue;
@@ -184,10 +192,13 @@ private:
             if (isRest && gainsSense(i, spacesAfter(i, wrap))) return true;
             const bool isFull = row.fewestColumns == wrap.width || row.mostColumns == wrap.width;
             const bool hasWordsBelow = hasTextBelow(i) && std::ranges::any_of(m_rows[i + 1].text, scan::isLetter);
-            if (isRest && hasWordsBelow && (isFull || wrap.isAtSpaces)) m_breaks.insert(kindOf(i));
+            if (isRest && hasWordsBelow && (isFull || wrap.isAtSpaces)) {
+                m_breaks.insert(kindOf(i));
+                mayAllBeNotes = mayAllBeNotes && mayBeNote(m_rows[i + 1].text);
+            }
             if (!isRest && (isFull || hasWordsBelow)) misfits.insert(kindOf(i));
         }
-        return m_breaks.size() >= breaksThatProve(wrap) && m_breaks.size() > 2 * misfits.size();
+        return m_breaks.size() >= breaksThatProve(wrap, mayAllBeNotes) && m_breaks.size() > 2 * misfits.size();
     }
 
     LogLineParser& m_parser;
