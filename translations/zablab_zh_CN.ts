@@ -11123,6 +11123,26 @@ Screenshots: %1, saved in %2</source>
         <source>%5 sessions on %2 expired.</source>
         <translation>%2 上的 %5 个会话过期。</translation>
     </message>
+    <message>
+        <source>%1 looked for a leader for %2, until %3, although there was one.</source>
+        <translation>虽然有 leader，%1 却寻找了 %2，直到 %3。</translation>
+    </message>
+    <message>
+        <source>An exception made %1 stop following the leader.</source>
+        <translation>一个异常使 %1 不再跟随 leader。</translation>
+    </message>
+    <message>
+        <source>A wrong setting, a bug, and data from the leader that the server rejects can all cause this. Read the stack trace in the log of %1.</source>
+        <translation>设置有误、程序缺陷，或服务器拒绝了 leader 发来的数据，都可能造成这种情况。请查看 %1 日志中的堆栈。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, stepped down, and its log gives no reason.</source>
+        <translation>leader %1 退位了，它的日志没有给出原因。</translation>
+    </message>
+    <message>
+        <source>%1 stopped following the leader, with this exception: &quot;%4&quot;.</source>
+        <translation>%1 不再跟随 leader，异常是：“%4”。</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>

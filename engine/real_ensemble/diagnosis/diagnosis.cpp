@@ -84,6 +84,8 @@ constexpr SymptomRule kSymptomRules[] = {
     {IncidentEventKind::WentDown, Cause::LearnerDown},
     {IncidentEventKind::WasDown, Cause::LearnerAbsent},
     {IncidentEventKind::SlowFsync, Cause::SlowDisk},
+    {IncidentEventKind::SteppedDown, Cause::LeaderResigned},
+    {IncidentEventKind::StoppedFollowing, Cause::LearnerFailed},
     {IncidentEventKind::LeaderTimedOut, Cause::LearnerDropped},
     {IncidentEventKind::TimedOutOnLeader, Cause::LearnerDropped},
     {IncidentEventKind::LeaderLost, Cause::LearnerLost},
@@ -139,6 +141,7 @@ std::vector<Diagnosis> otherCases(const std::vector<IncidentEvent>& all, Explain
             if (one.what != rule.symptom || (!rule.isOwnStory && explained.has(one))) continue;
             if (one.what == IncidentEventKind::WasDown && one.number == 0) continue;  // this may be a late start
             cases.push_back(caseOf(rule.cause, one));
+            if (one.what == IncidentEventKind::SteppedDown && lacksQuorum(one)) cases.back().cause = Cause::QuorumLost;
             // Nothing shows that the leader went on serving the others.
             if (hasOneLog && one.what == IncidentEventKind::TimedOutOnLeader)
                 cases.back() = {Cause::LeaderSilent, {one.peer}, {one}, 0, one.at, one.at};
@@ -195,6 +198,21 @@ CauseMatch severalRanAlone(const Incident& incident) {
     return found.servers.empty() ? CauseMatch() : found;
 }
 
+/// A start explains a server's first search, and any failed attempt before the first leader serves.
+std::vector<IncidentEvent>::const_iterator firstChangeOfRole(const std::vector<IncidentEvent>& all) {
+    using enum IncidentEventKind;
+    const bool hasLeader = std::ranges::count(all, Established, &IncidentEvent::what) > 0;
+    std::vector<MyId> joined;
+    for (auto one = all.begin(); one != all.end(); ++one) {
+        const bool hasFailed = one->what == FailedToLead || one->what == GaveUpLeading || one->what == FailedToJoin;
+        const bool hadRole = std::ranges::find_first_of(one->servers, joined) != one->servers.end();
+        if ((hasFailed && !hasLeader) || ((hasFailed || one->what == Looked) && hadRole)) return one;
+        if (one->what == Established || one->what == GotDiff || one->what == GotSnap || one->what == GotTrunc)
+            addServers(joined, one->servers);
+    }
+    return all.end();
+}
+
 Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& all) {
     const auto first = [&](IncidentEventKind what) { return std::ranges::find(all, what, &IncidentEvent::what); };
     const auto start = first(IncidentEventKind::Started), leader = first(IncidentEventKind::Established);
@@ -203,10 +221,12 @@ Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& 
         using enum IncidentEventKind;
         return one.what == Looked || one.what == Elected || one.what == Established || one.what == FailedToLead;
     });
-    if (election != all.end() && start == all.end()) {
+    const auto change = firstChangeOfRole(all);
+    if (const auto unexplained = start == all.end() && election != all.end() ? election : change;
+        unexplained != all.end()) {
         found.cause = Cause::ElectionOnly;
-        found.clues = {*election};
-        found.from = election->at;
+        found.clues = {*unexplained};
+        found.from = unexplained->at;
     } else if (!incident.unexplained.quotes.empty()) {
         found.cause = Cause::OnlyQuotes;
         found.shownBy = incident.unexplained.quotes.front().evidence.lines.front();

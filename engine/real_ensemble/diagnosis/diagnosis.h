@@ -39,8 +39,9 @@ enum class Cause : std::uint8_t {
     LearnerAbsent,  ///< no line shows that the learner ever ran
     LearnerDropped,
     LearnerLost,
-    Known,       ///< a row of the table of known problems
-    OnlyQuotes,  ///< nothing shows but errors or warnings that no rule explains
+    LearnerFailed,  ///< an exception that is not about its connection made the learner leave its leader
+    Known,          ///< a row of the table of known problems
+    OnlyQuotes,     ///< nothing shows but errors or warnings that no rule explains
     ColdStart,
     NothingWrong,
     ElectionOnly,  ///< no line shows what led to the election

@@ -206,9 +206,7 @@ CauseMatch slowDisks(const Onset& o) {
 
 CauseMatch leaderResigned(const Onset& o) {
     const Clues reasons = o.stepDown();
-    if (reasons.empty() || reasons.front().text.empty()) return {};
-    for (const char* quorumWord : {"sufficient", "followers", "synced"})
-        if (reasons.front().text.find(quorumWord) != std::string::npos) return {};
+    if (reasons.empty() || reasons.front().text.empty() || lacksQuorum(reasons.front())) return {};
     return Diagnosis{Cause::LeaderResigned, {o.leader}, {reasons.front()}};
 }
 
@@ -237,6 +235,11 @@ CauseMatch leaderOutOfSight(const Onset& o) {
     return closed.empty() ? CauseMatch() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
 }
 
+CauseMatch followersFailed(const Onset& o) {
+    const Clues failed = o.contacts(IncidentEventKind::StoppedFollowing);
+    return failed.empty() ? CauseMatch() : Diagnosis{Cause::LearnerFailed, serversOf(failed), failed};
+}
+
 /// Explains logs in which the servers look for a leader, but no leader ever serves.
 CauseMatch noElection(const Onset& o) {
     constexpr WallTime kUsualElectionMs = 2000;
@@ -260,7 +263,7 @@ CauseMatch noElection(const Onset& o) {
 /// The first rule that applies wins, so those that need more evidence come first.
 constexpr CauseMatch (*kOutageRules[])(const Onset&) = {
     leaderFrozen, fatalTrouble,   followersFirst, allDown,          leaderDown, followersGone,
-    slowDisks,    leaderResigned, quorumLost,     leaderOutOfSight, noElection,
+    slowDisks,    leaderResigned, quorumLost,     leaderOutOfSight, noElection, followersFailed,
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "engine/real_ensemble/diagnosis/diagnosis.h"
 
 #include <algorithm>
+#include <array>
 
 namespace zab::real {
 
@@ -31,6 +32,12 @@ inline std::vector<MyId> serversOf(const Clues& clues) {
 
 inline bool stopsAServer(const IncidentEvent& one) {
     return one.problem != nullptr && one.problem->harm == Harm::Stops;
+}
+
+/// Whether the reason that a leader has logged for stepping down is its quorum.
+inline bool lacksQuorum(const IncidentEvent& stepDown) {
+    return std::ranges::any_of(std::array{"sufficient", "followers", "synced"},
+                               [&](const char* word) { return stepDown.text.find(word) != std::string::npos; });
 }
 
 /// Why the leader was lost.

@@ -78,6 +78,7 @@ void addElection(const Election& election, WallTime end, std::vector<IncidentEve
                                                                         : IncidentEventKind::GotTrunc;
         all.push_back({what, learner.at, {learner.server}, learner.evidence, election.leader});
         all.back().number = learner.servesFrom ? 0 : 1;
+        all.back().crossesEpochs = learner.crossesEpochs;
     }
 }
 
@@ -92,10 +93,15 @@ bool neverServed(const Incident& incident, const LostContact& lost) {
 }
 
 IncidentEvent ofLostContact(const Incident& incident, const LostContact& lost) {
+    if (lost.isOwnFailure)
+        return {IncidentEventKind::StoppedFollowing, lost.at, {lost.server}, lost.evidence, lost.peer, 0, lost.reason};
     if (!lost.isLeader) {
         const IncidentEventKind what =
             lost.isTimeout ? IncidentEventKind::TimedOutOnLeader : IncidentEventKind::LostLeader;
-        return {what, lost.at, {lost.server}, lost.evidence, lost.peer, lost.isBroken ? 1 : 0};
+        IncidentEvent one{what, lost.at, {lost.server}, lost.evidence, lost.peer, lost.isBroken ? 1 : 0};
+        // Without its exception, the line does not say that the connection was the reason.
+        if (lost.reason.empty()) one.evidence.certainty = Certainty::Inferred;
+        return one;
     }
     if (lost.isStepDown) {
         const IncidentEventKind what =
@@ -161,6 +167,7 @@ bool goesWithoutSaying(const IncidentEvent& one, const std::vector<IncidentEvent
             case IncidentEventKind::Started:
             case IncidentEventKind::TimedOutOnLeader:
             case IncidentEventKind::LostLeader:
+            case IncidentEventKind::StoppedFollowing:
             case IncidentEventKind::SteppedDown:
             case IncidentEventKind::GaveUpLeading:
             case IncidentEventKind::FailedToJoin:

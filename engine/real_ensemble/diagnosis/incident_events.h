@@ -17,6 +17,7 @@ enum class IncidentEventKind : std::uint8_t {
     Thawed,
     TimedOutOnLeader,  ///< peer = the leader
     LostLeader,        ///< the connection was closed; peer; number = 1 if neither side closed it
+    StoppedFollowing,  ///< the connection was not the reason; peer; text = the exception
     LeaderTimedOut,    ///< servers = the learners; peer = the leader that gave up on them
     LeaderLost,        ///< the connection was closed; servers = the learners; peer
     SteppedDown,       ///< text = the reason as logged
@@ -29,7 +30,7 @@ enum class IncidentEventKind : std::uint8_t {
     Established,       ///< epoch; number = ms since it was elected
     WasLeading,        ///< its election is not in the logs; number = 1 if nothing shows that it served
     GotDiff,           ///< peer; number = 1 if nothing shows that it finished, as with the next two
-    GotSnap,           ///< peer
+    GotSnap,           ///< peer; crossesEpochs
     GotTrunc,          ///< peer
     SlowFsync,         ///< at = when it began; number = ms
     Trouble,           ///< text; problem
@@ -50,7 +51,8 @@ struct IncidentEvent {
     Epoch epoch = 0;  ///< 0 = unknown
     std::int64_t count = 1;
     const KnownProblem* problem = nullptr;
-    bool isLowerBound = false;  ///< the real duration may be much longer than `number`
+    bool isLowerBound = false;   ///< the real duration may be much longer than `number`
+    bool crossesEpochs = false;  ///< See LearnerSync.
 };
 
 std::vector<IncidentEvent> incidentEventsOf(const Incident& incident);

@@ -21,6 +21,7 @@ Reach reachOf(Cause cause) {
         case Cause::LearnerFrozen:
         case Cause::LearnerDown:
         case Cause::LearnerDropped:
+        case Cause::LearnerFailed:
         case Cause::LearnerLost: return Reach::OneSide;
         case Cause::NoElection:
         case Cause::NotJoined:
@@ -89,8 +90,9 @@ bool isCoveredBy(const std::vector<Diagnosis>& known, const Diagnosis& cause, co
     };
     if (cause.cause == Cause::OnlyQuotes) return std::ranges::all_of(incident.unexplained.quotes, isQuoted);
     const auto isFailureToJoin = [&](const IncidentEvent& clue) {
-        const bool isLoss =
-            clue.what == IncidentEventKind::LostLeader || clue.what == IncidentEventKind::TimedOutOnLeader;
+        const bool isLoss = clue.what == IncidentEventKind::LostLeader ||
+                            clue.what == IncidentEventKind::TimedOutOnLeader ||
+                            clue.what == IncidentEventKind::StoppedFollowing;
         return isLoss && std::ranges::any_of(known, [&](const Diagnosis& one) {
                    return one.problem->known->harm <= Harm::Blocks && !one.servers.empty() &&
                           involves(clue, one.servers.front()) && clue.at >= one.from - kSlackMs &&
@@ -130,7 +132,8 @@ void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes) {
     if (known.empty()) return;
     const bool isFault = std::ranges::any_of(known, [](auto& one) { return one.problem->known->harm != Harm::None; });
     std::erase_if(causes, [isFault](const Diagnosis& one) {
-        if (one.cause == Cause::OnlyQuotes || (one.cause == Cause::Unexplained && !isFault)) return false;
+        const bool showsTrouble = one.cause == Cause::Unexplained || one.cause == Cause::ElectionOnly;
+        if (one.cause == Cause::OnlyQuotes || (showsTrouble && !isFault)) return false;
         return reachOf(one.cause) == Reach::Nothing || (isFault && reachOf(one.cause) == Reach::Health);
     });
     if (isFault) std::erase_if(causes, [](const Diagnosis& one) { return one.cause == Cause::OnlyQuotes; });

@@ -59,6 +59,13 @@ bool saysPeerClosed(const LostContact& lost) {
     return !lost.isTimeout && (mentions(lost.reason, "EOFException") || mentions(lost.reason, "reset"));
 }
 
+bool isAboutConnection(const std::string& exception) {
+    constexpr std::array kSigns{"java.net.",   "javax.net.", "EOFException", "onnect",
+                                "Broken pipe", "Channel",    "closed"};
+    return isTimeoutText(exception) ||
+           std::ranges::any_of(kSigns, [&exception](const char* sign) { return mentions(exception, sign); });
+}
+
 void markBrokenConnections(Incident& incident) {
     for (LostContact& lost : incident.lostContacts) {
         if (lost.isLeader || !saysPeerClosed(lost)) continue;
@@ -219,6 +226,7 @@ void findLostContacts(Incident& incident, const ServerLogs& logs) {
                 fact.text.empty() && followsFailedConnect(logs[i], fact) ? "Failed connect" : fact.text;
             incident.lostContacts.push_back({fact.stamp, logs[i].id, peer, isLeader, isTimeoutText(fact.text), reason,
                                              std::move(evidence), fact.kind == FactKind::LeaderShutdown});
+            incident.lostContacts.back().isOwnFailure = !isLeader && !reason.empty() && !isAboutConnection(reason);
         }
         addTimeoutsWithoutGoodbye(incident, logs[i]);
     }

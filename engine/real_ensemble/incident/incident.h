@@ -75,6 +75,7 @@ struct LearnerSync {
     std::optional<Zxid> had, got;
     std::optional<WallTime> servesFrom;  ///< none: the attempt failed, or the logs do not tell
     Evidence evidence;
+    bool crossesEpochs = false;  ///< The leader has logged that it cannot send TRUNC across epochs.
 };
 
 /// An incident has one Election for each time that a server was LEADING.
@@ -133,6 +134,7 @@ struct LostContact {
     bool isStepDown = false;    ///< a leader gave up; otherwise peer = kNoServer means that the logs do not name it
     std::int64_t waitedMs = 0;  ///< how long the other side had been silent before a timeout; 0 = unknown
     bool isBroken = false;      ///< each side logged that the other had closed the connection, so neither had
+    bool isOwnFailure = false;  ///< A learner gave up after an exception that is not about its connection.
 };
 
 /// Forgotten: the epochs began again, so the ensemble has lost its data. No line tells when.

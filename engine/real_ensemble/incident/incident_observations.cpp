@@ -118,6 +118,11 @@ private:
             add(Observed::Resumed, pause.to, pause.server, pause.evidence);
         }
         for (const LostContact& lost : m_incident.lostContacts) {
+            if (lost.isOwnFailure) {
+                add(Observed::Note, lost.at, lost.server, lost.evidence).text =
+                    'S' + std::to_string(lost.server) + ": " + lost.reason;
+                continue;
+            }
             Observation& seen =
                 add(lost.isStepDown ? Observed::LostQuorum : Observed::LostPeer, lost.at, lost.server, lost.evidence);
             seen.peer = lost.peer;

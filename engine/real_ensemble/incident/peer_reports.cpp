@@ -157,7 +157,7 @@ std::map<MyId, Signs> signsIn(Incident& incident, const ServerLogs& logs) {
         }
     }
     for (const LostContact& lost : incident.lostContacts) {
-        if (!lost.isLeader && keepsAnotherLearner(incident, lost)) continue;
+        if (lost.isOwnFailure || (!lost.isLeader && keepsAnotherLearner(incident, lost))) continue;
         const WallTime at = lost.at - lost.waitedMs;
         signs[lost.peer].push_back(
             {at, Role::Unknown, kNoServer, lost.evidence.lines.front(), false, lost.at, lost.isTimeout});

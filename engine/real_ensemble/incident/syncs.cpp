@@ -33,6 +33,8 @@ void addLeadersLines(Election& election, const ServerLog& log) {
             election.learners.push_back({fact.peer, fact.stamp, isAhead ? SyncMode::Trunc : SyncMode::None, fact.had,
                                          isAhead ? fact.zxid : std::nullopt, std::nullopt, inferredFrom(fact)});
         }
+        if (fact.kind == FactKind::CannotTruncate && waiting.contains(fact.peer))
+            election.learners[waiting.at(fact.peer)].crossesEpochs = true;
         if (fact.kind != FactKind::SyncSent) continue;
         const auto fits = [&](const std::pair<const MyId, std::size_t>& item) {
             if (fact.peer != kNoServer) return item.first == fact.peer;

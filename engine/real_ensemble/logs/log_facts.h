@@ -28,6 +28,7 @@ enum class FactKind : std::uint8_t {
     ConnectedLeader,  ///< a learner has reached its leader; text = the address
     LearnerJoined,    ///< "Follower sid: 1 : info"; peer; text = the address; state = Observing for an observer
     SyncCompared,     ///< "Synchronizing with Learner"; peer, had = peerLastZxid, zxid = maxCommittedLog
+    CannotTruncate,   ///< "Cannot send TRUNC to peer sid: 2"; peer
     SyncSent,         ///< a leader sends; sync, peer if the line or its thread tells, zxid
     SyncReceived,     ///< a learner gets; sync, zxid
     NewLeaderSeen,    ///< "Learner received NEWLEADER message"

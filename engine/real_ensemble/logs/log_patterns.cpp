@@ -88,6 +88,7 @@ constexpr LogPattern kPatterns[] = {
     {"Follower sid: {peer} not in the current config", LearnerJoined},
     {"Synchronizing with {*}sid: {peer} maxCommittedLog={zxid} {*}peerLastZxid={had}", SyncCompared},
     {"Synchronizing with {*}sid: {peer} maxCommittedLog = {hexZxid} {*}peerLastZxid = {hexHad}", SyncCompared},
+    {"Cannot send TRUNC to peer sid: {peer}", CannotTruncate},
     {"Sending {sync} zxid={zxid} for peer sid: {peer}", SyncSent},
     {"Sending {sync} zxidToSend={zxid} for peer sid:{peer}", SyncSent},
     {"Sending {sync} last zxid of peer is {had}{*}zxid of db as {zxid}", SyncSent},

@@ -9,11 +9,14 @@
 namespace zab::real {
 namespace {
 
+constexpr WallTime kWorthTellingMs = 2000;
+
 struct Absence {
     MyId server = kNoServer;
     WallTime from = 0, to = 0;
     Evidence evidence;
     bool isLowerBound = false;
+    bool isFirstSearch = false;  ///< The log shows no earlier service, so only the search for the leader is known.
 };
 
 /// It begins where `first`, the interval after the last one that served, begins, or with the freeze that led to it.
@@ -42,8 +45,29 @@ bool mayHideService(const Interval& interval) {
     return interval.role == Role::Unknown || (interval.role != Role::Down && idle > kLongestTrustedSearchMs);
 }
 
+/// A server that joins a running ensemble finds its leader at once, unless something is wrong.
+void addFirstSearch(const Incident& incident, const ServerHistory& server, std::vector<Absence>& all) {
+    const auto joined = std::ranges::find_if(server.intervals, [](const Interval& one) {
+        return one.role == Role::Following || one.role == Role::Observing;
+    });
+    if (joined == server.intervals.begin() || joined == server.intervals.end()) return;
+    const Interval& search = *std::prev(joined);
+    const bool hasServed =
+        std::any_of(server.intervals.begin(), joined, [](const Interval& one) { return one.servesFrom; });
+    if (hasServed || search.role != Role::Looking || search.to - search.from < kWorthTellingMs) return;
+    const auto leadsThroughout = [&search](const Election& election) {
+        const bool hasBegun = election.beganEarlier || election.established;
+        return hasBegun && election.established.value_or(election.decided) <= search.from &&
+               election.ended >= search.to;
+    };
+    if (std::ranges::none_of(incident.elections, leadsThroughout)) return;
+    const Evidence evidence{Certainty::Inferred, bothOf(search.evidence, joined->evidence).lines};
+    all.push_back(
+        {.server = server.id, .from = search.from, .to = search.to, .evidence = evidence, .isFirstSearch = true});
+}
+
 void addAbsences(const Incident& incident, const ServerHistory& server, std::vector<Absence>& all) {
-    constexpr WallTime kWorthTellingMs = 2000;
+    addFirstSearch(incident, server, all);
     const Interval* served = nullptr;
     for (const Interval& interval : server.intervals) {
         if (mayHideService(interval)) served = nullptr;
@@ -68,9 +92,13 @@ std::vector<SummaryLine> longestAbsences(const Incident& incident) {
     std::ranges::stable_sort(all, std::greater(), [](const Absence& one) { return one.to - one.from; });
     std::vector<SummaryLine> findings;
     for (const Absence& one : std::span(all).first(std::min(all.size(), kMostTold))) {
-        const QString text = QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.")
-                                 .arg(serversText(incident, {one.server}),
-                                      roughSpanText(one.to - one.from, one.isLowerBound), momentText(incident, one.to));
+        const QString sentence =
+            one.isFirstSearch ? QCoreApplication::translate(
+                                    "Incident", "%1 looked for a leader for %2, until %3, although there was one.")
+                              : QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.");
+        const QString text =
+            sentence.arg(serversText(incident, {one.server}), roughSpanText(one.to - one.from, one.isLowerBound),
+                         momentText(incident, one.to));
         findings.push_back({text, one.evidence, one.from});
     }
     if (all.size() > kMostTold)

@@ -172,6 +172,10 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A crash or restart on either side, a reset by the network, and a leader that drops a slow follower look the same. Check the logs of both sides.")},
+    {Cause::LearnerFailed, "", QT_TRANSLATE_NOOP("Incident", "An exception made %1 stop following the leader."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A wrong setting, a bug, and data from the leader that the server rejects can all cause this. Read the stack trace in the log of %1.")},
     {Cause::OnlyQuotes, "",
      QT_TRANSLATE_NOOP("Incident",
                        "The logs have errors or warnings that ZabLab cannot explain. They are quoted below."),
@@ -248,6 +252,8 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
     if (found.servers == std::vector{kNoServer} && found.cause == Cause::LeaderHungUp)
         words.text = QT_TRANSLATE_NOOP("Incident",
                                        "The leader closed its connections: it crashed, was stopped, or stepped down.");
+    if (found.cause == Cause::LeaderResigned && found.clues.front().text.empty())
+        words.text = QT_TRANSLATE_NOOP("Incident", "The leader, %1, stepped down, and its log gives no reason.");
     const bool isOneSided = found.outage && !found.outage->onlyFor.empty();
     if (found.cause == Cause::Unexplained && isOneSided)
         words.text = QT_TRANSLATE_NOOP("Incident", "The logs do not show why %1 had no leader.");

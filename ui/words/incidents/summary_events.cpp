@@ -34,6 +34,8 @@ constexpr EventWords kEventWords[] = {
      QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader.")},
     {IncidentEventKind::LostLeader, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader, %2."),
      QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader.")},
+    {IncidentEventKind::StoppedFollowing, 0, "",
+     QT_TRANSLATE_NOOP("Incident", "%1 stopped following the leader, with this exception: \"%4\".")},
     {IncidentEventKind::LeaderTimedOut, 0, "",
      QT_TRANSLATE_NOOP("Incident", "%2, as leader, dropped %1 after a timeout.")},
     {IncidentEventKind::LeaderLost, 2, "", QT_TRANSLATE_NOOP("Incident", "%2, as leader, lost the connection to %1.")},
@@ -151,6 +153,7 @@ SummaryLine findingOf(const Incident& incident, const IncidentEvent& one) {
                     roughSpanText(one.number, one.isLowerBound)},
                    one.what == IncidentEventKind::VoidExpiry ? pluralCount(one.count) : -1);
     const char* lesson = one.problem ? one.problem->lesson : eventWordsOf(one.what).lesson;
+    if (one.crossesEpochs) lesson = "scenarios/old-leader-snapshot";
     return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at, lesson};
 }
 
