@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <optional>
 #include <span>
 
 namespace zab {
@@ -50,7 +51,9 @@ bool isTimestampCell(const CodeListCell& cell) {
         R"(\A((Mon|Tue|Wed|Thu|Fri|Sat|Sun|\w{3,6}day),? )?)"
         R"((\d\d?\.?[- ]\p{L}+\.?[- ]\d+|\p{L}+\.? \d\d?,? \d{4}|\d+年\d+月\d+日))"
         R"((,| at)? *([上下]午 ?)?\d+(:\d\d)+(\h?[AaPp][Mm])?( (UTC|GMT|[A-Z][SDE]S?T)?[-+\d:]*)? *\z)"));
-    return cell.text.contains(timestamp) || cell.text.contains(inWords);
+    // A spreadsheet stores a time as the days since 1900, and may export it like that.
+    static const QRegularExpression serial(QStringLiteral(R"(\A[4-6]\d{4}\.\d{3,} *\z)"));
+    return cell.text.contains(timestamp) || cell.text.contains(inWords) || cell.text.contains(serial);
 }
 
 HandedInCodes codesOfRecord(const CodeListRecord& record) {
@@ -158,20 +161,33 @@ std::size_t codeListHeaderSize(std::span<const CodeListRow> rows) {
     return 0;
 }
 
-/// A form counts its answers from 1 in the first column. Deleted answers leave gaps, and then only a timestamp tells
-/// the count from sorted student numbers. It may list the newest answer first.
-bool hasRunningNumbers(std::span<const CodeListRow> rows) {
-    constexpr int kMostAnswers = 9999;
+/// Returns 0 if the cell has no plain number. A spreadsheet may write 1 as 1.0.
+int runningNumberAt(const CodeListRow& row, std::size_t column) {
+    static const QRegularExpression number(QStringLiteral(R"(\A([1-9]\d{0,3})(\.0+)?\z)"));
+    return number.match(row.textAt(column)).captured(1).toInt();
+}
+
+/// A form counts its answers from 1. Deleted answers leave gaps, and then only a timestamp tells the count from sorted
+/// student numbers. It may list the newest answer first.
+bool hasRunningNumbers(std::span<const CodeListRow> rows, std::size_t column) {
     int last = 0;
-    const bool isNewestFirst = !rows.empty() && rows.front().textAt(0).toInt() > rows.back().textAt(0).toInt();
+    const bool isNewestFirst = runningNumberAt(rows.front(), column) > runningNumberAt(rows.back(), column);
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const CodeListRow& row = rows[isNewestFirst ? rows.size() - 1 - i : i];
-        const int number = row.textAt(0).toInt();
-        if (number <= last || number > kMostAnswers || row.textAt(0) != QString::number(number)) return false;
+        const int number = runningNumberAt(row, column);
+        if (number <= last) return false;
         if (number != last + 1 && std::ranges::none_of(row.cells, isTimestampCell)) return false;
         last = number;
     }
     return true;
+}
+
+/// The count is the first column or the last. Between them, sorted numbers are more likely those of the students.
+std::optional<std::size_t> columnOfRunningNumbers(std::span<const CodeListRow> rows) {
+    if (rows.empty()) return std::nullopt;
+    for (const std::size_t column : {std::size_t{0}, rows.front().cells.size() - 1})
+        if (hasRunningNumbers(rows, column)) return column;
+    return std::nullopt;
 }
 
 /// A form fills in these columns automatically, so they differ between two submissions of one student.
@@ -184,10 +200,11 @@ bool isHeadingOfFormData(const QString& text) {
 }
 
 /// `header` is nullptr if the list has none.
-QString identityOf(const CodeListRow& row, const CodeListRow* header, bool isNumbered) {
+QString identityOf(const CodeListRow& row, const CodeListRow* header, std::optional<std::size_t> numbers) {
     CodeListRecord own;
-    for (std::size_t column = isNumbered ? 1 : 0; column < row.cells.size(); ++column)
-        if (!header || !isHeadingOfFormData(header->textAt(column))) own.push_back(row.cells[column]);
+    for (std::size_t column = 0; column < row.cells.size(); ++column)
+        if (column != numbers && (!header || !isHeadingOfFormData(header->textAt(column))))
+            own.push_back(row.cells[column]);
     return codesOfRecord(own).student;
 }
 
@@ -197,13 +214,13 @@ CodeList readCodeList(const QString& text) {
     const std::vector<CodeListRow> all = codeListRows(text);
     const std::size_t headerSize = codeListHeaderSize(all);
     const std::span<const CodeListRow> rows = std::span(all).subspan(headerSize);
-    const bool isNumbered = hasRunningNumbers(rows);
+    const std::optional<std::size_t> numbers = columnOfRunningNumbers(rows);
     CodeList list;
     for (const CodeListRow& row : std::span(all).first(headerSize))
         if (!hasOnlyUsualHeadings(row)) list.header.push_back(row.found);
     for (const CodeListRow& row : rows) {
         HandedInCodes& found = list.rows.emplace_back(row.found);
-        found.identity = identityOf(row, headerSize > 0 ? &all[headerSize - 1] : nullptr, isNumbered);
+        found.identity = identityOf(row, headerSize > 0 ? &all[headerSize - 1] : nullptr, numbers);
     }
     return list;
 }
