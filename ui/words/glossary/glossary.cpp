@@ -315,7 +315,8 @@ const Term* termNamed(std::string_view id) {
 
 std::vector<TermUse> termsIn(const QString& text) {
     // A name in a path, such as /my-lock, is the user's text. Chinese may follow an ASCII name without a space.
-    static const QRegularExpression nameInPath(QStringLiteral(R"(/([-\w.:@…]+|\p{L}+))"));
+    // A caption puts a word joiner after the slash.
+    static const QRegularExpression nameInPath(QStringLiteral(R"(/\x{2060}?([-\w.:@…]+|\p{L}+))"));
     QString prose = text;
     for (const QRegularExpressionMatch& name : nameInPath.globalMatch(text))
         std::fill_n(prose.begin() + name.capturedStart(), name.capturedLength(), u'/');

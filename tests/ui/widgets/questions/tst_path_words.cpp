@@ -89,7 +89,7 @@ private slots:
 
     void noPartOfAPathIsATerm() {
         QVERIFY(termsIn("See /locks, /my-lock, /app.log, /a/old.session-1 and /a/我的锁.").empty());
-        for (const QString text : {"/my-lock, a lock", "/my-lock是一把锁"}) {
+        for (const QString text : {"/my-lock, a lock", "/\u2060my-lock, a lock", "/my-lock是一把锁"}) {
             const std::vector<TermUse> uses = termsIn(text);
             QCOMPARE(uses.size(), 1U);
             QCOMPARE(uses[0].start + uses[0].length, text.size());
