@@ -38908,10 +38908,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>数据包（Mermaid 或 ShiViz 文本）</translation>
     </message>
     <message>
-        <source>Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and add a bookmark (M).</source>
-        <translation>供打印的页面，包含每个结果的标题、图片和答案。要给结果改名，请转到该结果并添加书签（M）。</translation>
-    </message>
-    <message>
         <source>Handout</source>
         <translation>讲义</translation>
     </message>
@@ -38922,6 +38918,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Results</source>
         <translation>结果</translation>
+    </message>
+    <message>
+        <source>Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and click Edit.</source>
+        <translation>供打印的页面，包含每个结果的标题、图片和答案。要给结果改名，请转到该结果并单击“编辑”。</translation>
     </message>
 </context>
 <context>

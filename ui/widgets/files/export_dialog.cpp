@@ -36,7 +36,7 @@ constexpr ExportKind kExportKinds[] = {
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Handout"),
      QT_TRANSLATE_NOOP(
          "zab::ExportDialog",
-         "Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and add a bookmark (M)."),
+         "Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and click Edit."),
      "handout", false, true},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Image of the view"),
      QT_TRANSLATE_NOOP(
