@@ -93,6 +93,7 @@ void LessonMenus::open(const CourseLesson& lesson) {
 }
 
 void LessonMenus::openInPlan(const CourseLesson& lesson, int caption) {
+    m_openedInPlan = &lesson;
     if (m_shell.documents.open(lesson.path)) m_shell.bench.client.ask(SeekToCaption{caption});
 }
 

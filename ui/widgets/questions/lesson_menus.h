@@ -35,6 +35,8 @@ public:
     const Plan* path() const { return m_plan && m_plan->pathId ? m_plan : nullptr; }
     /// Opens the lesson without leaving the plan. `caption` counts from 1.
     void openInPlan(const CourseLesson& lesson, int caption = 1);
+    /// The lesson is the last one that openInPlan() has opened.
+    bool isOpenedInPlan(const CourseLesson* lesson) const { return lesson == m_openedInPlan; }
     /// The lesson whose own run is shown at its end; nullptr if there is none.
     const CourseLesson* endedLesson() const { return m_ended; }
     /// The lesson that follows the last opened one, for this user and plan; nullptr if there is none.
@@ -60,6 +62,7 @@ private:
     std::set<const CourseLesson*> m_finished;
     const CourseLesson* m_ended = nullptr;  ///< the lesson at whose end the run is
     const Plan* m_plan = nullptr;
+    const CourseLesson* m_openedInPlan = nullptr;
     const CourseLesson* m_last = nullptr;  ///< The last lesson is kept so that a scenario does not lose the place.
 };
 

@@ -107,8 +107,11 @@ void StudyPath::followRun() {
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
-    // A student who looks at a stop again has still finished the path.
-    if (!StudyRecord::isFinished(*m_lessons.path())) StudyRecord::notePlace(*m_lessons.path(), place);
+    // A student who looks at a stop again has still finished the path, and one who follows a link has not moved on it.
+    const Plan& path = *m_lessons.path();
+    const bool isOnTrack =
+        m_lessons.isOpenedInPlan(lesson) || StudyRecord::place(path).value_or(place).stop == place.stop;
+    if (isOnTrack && !StudyRecord::isFinished(path)) StudyRecord::notePlace(path, place);
     // The drawer has explained one answer. At the next caption, it would only fill with terms that are still to come.
     const bool explainsAnswer = progress.asking && progress.asking->stage == Asking::Stage::Revealed;
     if (m_shell.mode.layout().isQuiet && m_shell.mode.state().sideDrawer == "details" && !explainsAnswer)

@@ -86,6 +86,15 @@ private slots:
         QVERIFY(!StudyRecord::isFinished(firstHour()));
     }
 
+    void aLinkToAnotherStopDoesNotMoveThePlace() {
+        finish(firstHour());
+        beginAt("story-zab.lab");
+        shell().documents.open(courseLessonOf("story-registry.lab")->path);
+        rest();
+        press(keyToGoOn());
+        QCOMPARE(StudyRecord::place(coursePaths()[1])->stop, 0U);
+    }
+
     void theLastPageLeadsToPracticeAndToARealZooKeeper() {
         finish(firstHour());
         beginAt("story-cap.lab");
