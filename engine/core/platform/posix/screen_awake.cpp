@@ -40,10 +40,12 @@ struct Inhibitor {
     bool takesFlags;
 };
 
-/// KDE and most other desktops offer the first. GNOME offers it only through a helper that need not be running.
+/// KDE and most other desktops offer the first. GNOME offers it only through a helper that need not be running, and
+/// Xfce's screen saver does not offer it.
 constexpr std::array kInhibitors{
     Inhibitor{"org.freedesktop.ScreenSaver", "/org/freedesktop/ScreenSaver", "UnInhibit", false},
     Inhibitor{"org.gnome.SessionManager", "/org/gnome/SessionManager", "Uninhibit", true},
+    Inhibitor{"org.xfce.ScreenSaver", "/org/xfce/ScreenSaver", "UnInhibit", false},
 };
 
 /// Returns the reply, or null if the service is missing, refuses or does not answer.

@@ -12,9 +12,11 @@ using namespace zab;
 
 namespace {
 
-const QString kKde = "org.freedesktop.ScreenSaver", kGnome = "org.gnome.SessionManager";
+const QString kKde = "org.freedesktop.ScreenSaver", kGnome = "org.gnome.SessionManager", kXfce = "org.xfce.ScreenSaver";
 const QString kKdeInhibit = "/org/freedesktop/ScreenSaver Inhibit(ss) zablab,Presenting a lecture";
 const QString kGnomeInhibit = "/org/gnome/SessionManager Inhibit(susu) zablab,0,Presenting a lecture,8";
+const QString kXfceInhibit = "/org/xfce/ScreenSaver Inhibit(ss) zablab,Presenting a lecture";
+const QString kXfceRelease = "/org/xfce/ScreenSaver UnInhibit(u) 42";
 const QString kKdeRelease = "/org/freedesktop/ScreenSaver UnInhibit(u) 41";
 const QString kGnomeRelease = "/org/gnome/SessionManager Uninhibit(u) 42";
 
@@ -85,7 +87,8 @@ private slots:
         QTest::addColumn<QStringList>("releases");
         QTest::newRow("KDE") << QStringList{kKde} << QStringList{kKdeRelease};
         QTest::newRow("GNOME") << QStringList{kGnome} << QStringList{kGnomeRelease};
-        QTest::newRow("neither") << QStringList() << QStringList();
+        QTest::newRow("Xfce") << QStringList{kXfce} << QStringList{kXfceRelease};
+        QTest::newRow("none") << QStringList() << QStringList();
     }
     void theScreenIsAwakeWhilePresentingAndOnlyThen() {
         QFETCH(QStringList, services);
@@ -93,10 +96,10 @@ private slots:
         m_desktop->services = services;
         QCOMPARE(m_desktop->clients(), 0);
         trigger("present");
-        QVERIFY(until([this] { return m_desktop->calls.size() >= 2; }));
+        QVERIFY(until([this] { return m_desktop->calls.size() >= 3; }));
         shell().show("details");
         trigger("run.next");
-        QCOMPARE(std::exchange(m_desktop->calls, {}), QStringList({kKdeInhibit, kGnomeInhibit}));
+        QCOMPARE(std::exchange(m_desktop->calls, {}), QStringList({kKdeInhibit, kGnomeInhibit, kXfceInhibit}));
         QCOMPARE(m_desktop->clients(), 1);
         trigger("present");
         QVERIFY(until([this] { return m_desktop->clients() == 0; }));
@@ -110,14 +113,14 @@ private slots:
         shell().mode.set(&WindowState::presents, false);
         m_desktop->answerLate();
         QVERIFY(until([this] { return m_desktop->clients() == 0; }));
-        QCOMPARE(m_desktop->calls, QStringList({kKdeInhibit, kGnomeInhibit, kKdeRelease, kGnomeRelease}));
+        QCOMPARE(m_desktop->calls, QStringList({kKdeInhibit, kGnomeInhibit, kXfceInhibit, kKdeRelease, kGnomeRelease}));
     }
 
     void theBusIsFoundInTheRuntimeFolder() {
         qunsetenv("DBUS_SESSION_BUS_ADDRESS");
         qputenv("XDG_RUNTIME_DIR", m_folder->path().toLocal8Bit());
         trigger("present");
-        QVERIFY(until([this] { return m_desktop->calls.size() == 2; }));
+        QVERIFY(until([this] { return m_desktop->calls.size() == 3; }));
     }
 
     void presentingNeedsNoBus() {
