@@ -55,13 +55,12 @@ void Announcer::say(const QString& words) {
     if (!m_pause.isActive()) m_pause.start();
 }
 
-/// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
+/// Qt 6.4 has no event for an announcement. On Linux, readers speak a notification that appears. On Windows, Qt
+/// would only play a system sound for an alert.
 void Announcer::speak() {
     setAccessibleName(std::exchange(m_unspoken, {}).join(QLatin1Char('\n')));
-    for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
-        QAccessibleEvent event(this, kind);
-        QAccessible::updateAccessibility(&event);
-    }
+    QAccessibleEvent event(this, QAccessible::ObjectShow);
+    QAccessible::updateAccessibility(&event);
 }
 
 void Announcer::explain(EventId event) {
