@@ -283,11 +283,16 @@ bool LessonTerminal::startsCommand(const QWidget& focus, const QKeyEvent& key) c
     if (key.key() < Qt::Key_A || key.key() > Qt::Key_Z || hasCommandModifier(key)) return false;
     // The menu bar, dialogs and text fields have their own use for letters.
     if (!m_shell.frame.isAncestorOf(&focus) || focus.testAttribute(Qt::WA_InputMethodEnabled)) return false;
-    QString shortcuts;  // These keys stay, for the class, for a question, and for the way back to the lesson.
-    if (m_shell.mode.layout().isPresenting()) shortcuts += u"BIQ";
-    if (m_shell.progress().asking && !isInvited()) shortcuts += u"HTVY";
-    if (isInBranch() && !m_shell.mode.layout().isQuiet) shortcuts += u'L';
-    return !shortcuts.contains(QChar(key.key()));
+    // These actions keep their keys: for the class, for a question, and for the way back to the lesson.
+    std::vector<std::string_view> kept;
+    if (m_shell.mode.layout().isPresenting()) kept = {"blank", "phones.code"};
+    if (m_shell.progress().asking && !isInvited())
+        kept.insert(kept.end(), {"study.hint", "question.try", "question.again", "question.why"});
+    if (isInBranch() && !m_shell.mode.layout().isQuiet) kept.push_back("branch.back");
+    return std::ranges::none_of(m_shell.actions.specs(), [&](const ActionSpec& spec) {
+        return std::ranges::count(kept, spec.id) > 0 &&
+               m_shell.actions.action(spec.id).shortcuts().contains(QKeySequence(key.key()));
+    });
 }
 
 bool LessonTerminal::takesKeyInLine(QKeyEvent& key) {
