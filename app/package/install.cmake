@@ -27,15 +27,16 @@ zab_install_texts("${CMAKE_INSTALL_DATADIR}/zablab" "${CMAKE_INSTALL_DOCDIR}" ap
 
 # Manuals and the list of changes are compressed, as Debian demands it.
 find_program(GZIP gzip REQUIRED)
-function(zab_install_compressed source destination)
-    get_filename_component(name "${source}" NAME)
-    string(REPLACE "CHANGELOG.md" "changelog" name "${name}.gz")
-    execute_process(COMMAND "${GZIP}" -9nc "${source}" OUTPUT_FILE "${PROJECT_BINARY_DIR}/${name}" COMMAND_ERROR_IS_FATAL ANY)
-    install(FILES "${PROJECT_BINARY_DIR}/${name}" DESTINATION "${destination}")
-endfunction()
-zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zab.1" "${CMAKE_INSTALL_MANDIR}/man1")
-zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zablab.1" "${CMAKE_INSTALL_MANDIR}/man1")
-zab_install_compressed("${PROJECT_SOURCE_DIR}/CHANGELOG.md" "${CMAKE_INSTALL_DOCDIR}")
+execute_process(COMMAND "${GZIP}" -9nc "${PROJECT_SOURCE_DIR}/CHANGELOG.md" OUTPUT_FILE "${PROJECT_BINARY_DIR}/changelog.gz"
+    COMMAND_ERROR_IS_FATAL ANY)
+install(FILES "${PROJECT_BINARY_DIR}/changelog.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+foreach(program zab zablab)
+    install(CODE "set(PROGRAM [[$<TARGET_FILE:${program}>]])
+        set(PAGE [[${CMAKE_CURRENT_LIST_DIR}/${program}.1]])
+        set(OUT [[${PROJECT_BINARY_DIR}/${program}.1]])
+        include([[${CMAKE_CURRENT_LIST_DIR}/man_page.cmake]])")
+    install(FILES "${PROJECT_BINARY_DIR}/${program}.1.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+endforeach()
 # The manual links to the lessons as ../resources.
 file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/links")
 file(CREATE_LINK ../../zablab "${PROJECT_BINARY_DIR}/links/resources" SYMBOLIC)

@@ -50,6 +50,19 @@ private slots:
              {"share/man/man1/zab.1.gz", "share/man/man1/zablab.1.gz", "share/icons/hicolor/scalable/apps/zablab.svg"})
             QVERIFY2(!text(name).isEmpty(), name);
     }
+
+    void theManPagesHaveEveryOption() {
+        for (const QString program : {"zab", "zablab"}) {
+            run(m_dir.filePath("bin/" + program), {"--help"});
+            const QString help = m_said;
+            run("gzip", {"-dc", "share/man/man1/" + program + ".1.gz"});
+            const QString page = QString(m_said).remove('\\');
+            const QRegularExpression option(R"(^ {2,6}(--[-a-z]+))", QRegularExpression::MultilineOption);
+            QVERIFY(help.count(option) > 10);
+            for (const QRegularExpressionMatch& match : option.globalMatch(help))
+                QVERIFY2(page.contains(".TP\n.B " + match.captured(1)), qPrintable(match.captured(1)));
+        }
+    }
 #endif
 
 private:
