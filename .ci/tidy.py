@@ -14,13 +14,14 @@ import shlex
 import subprocess
 import sys
 import tempfile
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "zablab", "lint")
-CLANG_TIDY = "clang-tidy-22"
+CLANG_TIDY = "clang-tidy-19"
 SOURCE_LINE = re.compile(r'(?:// edited: )?#include "(.*\.cpp)"')
 
 
@@ -89,8 +90,16 @@ def find_includes(unit: Unit, options: list[str]) -> Unit:
     return unit
 
 
+def is_analyzed(unit: Unit) -> bool:
+    """The static analyzer takes half of the time, so .ci/lint can ask for it in only one batch of so many."""
+    one_in, sample = int(os.environ.get("ZAB_ANALYZE_ONE_IN", "1")), int(os.environ.get("ZAB_SAMPLE") or "0")
+    return (zlib.crc32(unit.name.encode()) + sample) % one_in == 0
+
+
 def passes(unit: Unit, asked: set[str], steps: str, options: list[str], tool: str) -> bool:
     files = unit.files
+    if not is_analyzed(unit):
+        options = [option + ",-clang-analyzer-*" if option.startswith("--checks=") else option for option in options]
     with tempfile.TemporaryDirectory() as folder:
         source = Path(folder, "UnifiedSource.cpp")  # this name makes the analyzer follow paths in what is included
         source.write_text(unit.text, "utf-8")
