@@ -177,7 +177,7 @@ private:
     bool mayBeNote(std::string_view text) {
         m_signs.clear();
         m_signs.scan(text);
-        return isProse(text) || (m_signs.size() == 0 && text.find_first_of(":@=[]()/") == std::string_view::npos);
+        return isProse(text) || (m_signs.empty() && text.find_first_of(":@=[]()/") == std::string_view::npos);
     }
 
     /// Any log has a longest line, and other text may follow it. So it takes a join that makes sense, or enough
