@@ -158,6 +158,16 @@ private slots:
         QVERIFY2(message("script").contains("both correct"), qPrintable(message("script")));
     }
 
+    void aPhoneVotesForTheSixthOptionOfAProblem() {
+        trigger("problem.election");
+        trigger("phones");
+        click("phoneStart");
+        SocketPhone phone(part<PhoneRoom>().url());
+        QVERIFY(phone.state().body.contains("Nobody"));
+        QVERIFY(phone.vote(5) < 300);
+        QVERIFY(soon([&] { return poll().votes(5) == 1; }));
+    }
+
     void phonesVoteAndLearnTheAnswerOnlyAtTheReveal() {
         PhoneRoom& phones = part<PhoneRoom>();
         toTheQuestion();
@@ -217,7 +227,9 @@ private slots:
         const PlanMenus& plans = part<PlanMenus>();
         QMenu& menu = shell().actions.menu("plans");
         emit menu.aboutToShow();
-        menu.actions().at(2)->menu()->actions().at(0)->trigger();
+        QList<QAction*> entries = menu.actions();
+        entries.removeIf([](const QAction* entry) { return !entry->menu(); });
+        entries.at(2)->menu()->actions().at(0)->trigger();
         for (const char* number : {"story-purpose", "story-copies", "02", "05", "08", "11", "16", "16"}) {
             rest();
             QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);
