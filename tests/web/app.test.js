@@ -156,6 +156,14 @@ inBrowsers((test) => {
                 await tab.click(["power", 3], "run.play");
                 await tab.shows("You won");
             },
+            async () => {
+                await trigger("sandbox.open");
+                await tab.app("trigger", "lecture.ask");
+                await until(() => tab.page.evaluate(() => document.activeElement.inputMode === "text"), "the field");
+                await tab.page.keyboard.type("Who leads?");
+                await tab.press("Enter");
+                await tab.rest();
+            },
             incident,
             () => incident().then(() => trigger("real.leave")),
         ];

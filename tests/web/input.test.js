@@ -99,7 +99,7 @@ inBrowsers((test) => {
         const mustThinkAgain = (state) => state.messages.some((text) => text.startsWith("Think again"));
         await tab.hurry();
         assert.ok(mustThinkAgain(await tap(["server", 2])));
-        await tap(["server", 3]);
+        await tap("option3");
         await tab.until((state) => state.lessonStep > 1 && state.leaders.includes(3));
 
         const skills = (await tab.app("actions")).filter(({ id }) => /^problem\.(?!here|skip)/.test(id));
