@@ -105,7 +105,7 @@ private slots:
     void eachSkillIsSolvedWithTheKeyboard() {
         openLink("#problem=quorum");
         for (const Skill skill : allSkills()) {
-            trigger(("problem." + std::string(skillId(skill))).c_str());
+            trigger("problem." + std::string(skillId(skill)));
             walk();
             QCOMPARE(StudyRecord::levelOf(skill).streak, 1);
         }
