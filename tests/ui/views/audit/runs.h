@@ -45,6 +45,9 @@ inline QString play(Lab& lab, const std::string& lines, const Look& look) {
 inline std::vector<StagedRun> runsOfServers(const std::string& start) {
     return {
         {"election", "servers 3", "start all; look 3 4; run until S3 LEADING; look; look 7 4;"},
+        {"own vote wins", "servers 3", "start all; look 3 1; look 4 1;"},
+        {"child watch set again", "servers 3",
+         start + "C2 children /a watch; run 1s; C1 create /a/b; run 1s; C2 children /a watch; run 1s; look;"},
         {"observer", "servers 5\nobservers S1",
          start + R"(C1 set /a "y"; look 4 5; cut S4-S5; C1 set /a "z"; run 1s;)"
                  "crash S5; heal all; look 5 7; run 1s; C1 create /b; run 2s; look; start S5; look 4 5;"},

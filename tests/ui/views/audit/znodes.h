@@ -120,11 +120,18 @@ inline void auditWatches(const Picture& p, const Item& znode) {
         band.reads<"a band names the server that has the watch">(R"( on (S\d+))", watchers.begin()->second);
     }
     const Item& spent = p.at("watches", path, due.size());
-    if (spent)
-        spent.holds<"a spent watch has fired">(p.trace.newest({{EventKind::WatchFired}}, [&](const Event& e) {
-            return e.peer == ActorId(spent.target.client) && p.trace.text(e.text) == path &&
-                   e.rule != RuleId::PersistentWatchTriggered;
-        }) != nullptr);
+    if (!spent) return;
+    const ClientId client = spent.target.client;
+    const std::pair<const ClientId, ServerId> watcher{client,
+                                                      findBy(p.cluster.clients, client, &ClientView::id)->server};
+    const auto isSpent = [&](const Event& e) {
+        const bool isOfChildren = fields::Watch{e}.type() == WatchEventType::NodeChildrenChanged;
+        return e.peer == ActorId(client) && p.trace.text(e.text) == path &&
+               e.rule != RuleId::PersistentWatchTriggered &&
+               std::ranges::count(due.at(isOfChildren ? 1 : 0), watcher) == 0;
+    };
+    spent.holds<"a spent watch has fired, and is not set again">(p.trace.newest({{EventKind::WatchFired}}, isSpent) !=
+                                                                 nullptr);
 }
 
 inline void auditPendingWrites(const Picture& p, const Item& znode) {

@@ -15,6 +15,7 @@
 
 #include <QDialog>
 #include <QInputDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -303,6 +304,13 @@ private slots:
             QVERIFY(frame->stage().isProjected() && !frame->heading().isEmpty());
             QVERIFY(seen().contains(frame->heading()) && seen().contains(frame->sentence()));
         }
+        const auto leftOnWall = [this](const StageFrame& frame) {
+            const QList<QLabel*> labels = wall().findChildren<QLabel*>();
+            return (*std::ranges::find(labels, frame.heading(), &QLabel::text))->x();
+        };
+        // The newer branch is the shown one, and both windows put it on the right.
+        QVERIFY(stages.shown().x() > stages.beside().x());
+        QVERIFY(leftOnWall(stages.shown()) > leftOnWall(stages.beside()));
     }
 
     void theChoiceIsRemembered() {
