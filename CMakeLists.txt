@@ -4,6 +4,7 @@ project(ZabLab VERSION 1.2.0 DESCRIPTION "A ZooKeeper ensemble in slow motion" L
 
 option(ZAB_WERROR "Warnings are errors" OFF)
 option(ZAB_UNITY "Compile the sources in batches, which is several times quicker" OFF)
+option(ZAB_FIRST_PASS "Optimize next to nothing, so that the first window opens sooner" OFF)
 option(ZAB_PURE_ENGINE "Only the engine without Qt, and its tests (for the thread sanitizer)" OFF)
 set(ZAB_QCUSTOMPLOT_SOURCE "" CACHE PATH "A folder with qcustomplot.h and qcustomplot.cpp, where no package has the library")
 set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. address,undefined")

@@ -37203,6 +37203,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>--sheets and --seed need --problems.</source>
         <translation>--sheets 和 --seed 需要与 --problems 一起使用。</translation>
     </message>
+    <message>
+        <source>This build is not optimized, so it is slower than usual.</source>
+        <translation>这个构建没有经过优化，所以比平常慢。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>

@@ -107,7 +107,7 @@ showProgress() {
     return "${line#exit }"
 }
 
-# buildWithProgress FOLDER JOBS [TARGET...]
+# buildWithProgress FOLDER JOBS [TARGET...]: `niceness` lowers the priority of the compilers.
 buildWithProgress() {
     local folder=$1 jobs=$2 calls total seconds status=0
     shift 2
@@ -119,7 +119,7 @@ buildWithProgress() {
             "Expect $((seconds / 100 + 1)) to $((seconds / 55 + 2)) minutes, or longer on an old computer."
     fi
     {
-        NINJA_STATUS='step ' cmake --build "$folder" --parallel "$jobs" ${1:+--target "$@"} 2>&1 || status=$?
+        NINJA_STATUS='step ' ${niceness:+nice -n "$niceness"} cmake --build "$folder" --parallel "$jobs" ${1:+--target "$@"} 2>&1 || status=$?
         echo "exit $status"
     } | showProgress "$total" "$calls" "$jobs"
 }

@@ -4,6 +4,7 @@
 #include "app/bench/zab_bench.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/desktop/bench_figures.h"
+#include "app/desktop/build_notice.h"
 #include "app/testing/sweep/sweep_bench.h"
 #include "engine/core/platform/console.h"
 
@@ -90,6 +91,7 @@ int runBench(const QStringList& words) {
     BenchWords read;
     readWords(isUi ? uiBenchSyntax() : (isSweep ? sweepBenchSyntax() : engineBenchSyntax()), reader, read);
     if (!problem.isEmpty()) return badInput(problem);
+    warnIfNotOptimized();
     if (!isUi) {
         const QJsonObject figures = isSweep ? benchSweep(read.runs, problem) : benchEngine(read.seconds);
         if (!problem.isEmpty()) return badInput(problem);

@@ -14,6 +14,7 @@
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_test.h"
 #include "app/cli/zab_worksheet.h"
+#include "app/desktop/build_notice.h"
 #include "engine/core/base/check.h"
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
@@ -95,6 +96,7 @@ int dispatch(const QStringList& words, Language& texts) {
         return printHelp(wholeHelp());
     if (words.first() == QLatin1String("--version")) {
         platform::ConsoleStream(stdout) << "zab " << QCoreApplication::applicationVersion() << '\n';
+        warnIfNotOptimized();
         return kAllGood;
     }
     for (const Subcommand& command : kSubcommands) {

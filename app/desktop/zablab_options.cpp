@@ -2,6 +2,7 @@
 #include "app/desktop/zablab_options.h"
 
 #include "app/desktop/bench_figures.h"
+#include "app/desktop/build_notice.h"
 #include "engine/core/platform/console.h"
 #include "ui/words/text/language.h"
 #include "ui/views/views.h"
@@ -122,6 +123,7 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
     }
     if (parser.isSet(QStringLiteral("version"))) {
         platform::ConsoleStream(stdout) << QCoreApplication::applicationName() << ' ' << QCoreApplication::applicationVersion() << '\n';
+        warnIfNotOptimized();
         return 0;
     }
     if (const QString wrong = problemOf(parser); !wrong.isEmpty()) return complain(wrong);

@@ -17,7 +17,7 @@ FEDORA = "ID=fedora\nVERSION_ID=42\n"
 MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
 GB = 2**30
-HARMLESS_TOOLS = "awk bash cat cp dirname env grep mkdir mktemp rm sed sort tail tee touch tr xargs".split()
+HARMLESS_TOOLS = "awk bash cat cp dirname env find grep mkdir mktemp mv nice rm sed sleep sort tail tee touch tr xargs".split()
 CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja build/edited-sources; printf "CMAKE_HOME_DIRECTORY:INTERNAL=%s\\nCMAKE_CXX_COMPILER:FILEPATH=%s\\n" "$PWD" "${CXX:-clang++}" >build/CMakeCache.txt; }'
 
 
@@ -208,8 +208,7 @@ class Lab(unittest.TestCase):
         clone = Clone(self, MACOS)
         self.assertEqual(clone.lab("package"), 0, clone.said)
         self.assertRegex(clone.calls("app/package/macos/package.sh")[0], r"/build/packages/zablab-[0-9.]+-macos-arm64\.dmg$")
-        # The app outlasts the build of zab in the background, which would otherwise write into a deleted folder.
-        clone.fake("build/zablab.app/Contents/MacOS/zablab", f'until grep -q "target zab$" "{clone.top}/calls"; do :; done')
+        clone.fake("build/zablab.app/Contents/MacOS/zablab")
         self.assertEqual(clone.lab("run", "my.lab"), 0, clone.said)
         self.assertEqual(clone.calls("build/"), ["build/zablab.app/Contents/MacOS/zablab my.lab"])
 
@@ -407,6 +406,66 @@ class Build(unittest.TestCase):
         clone.fake("bin/git", "; ".join(f"echo ui/$1{n}.cpp" for n in range(30)))
         clone.lab("test")
         self.assertEqual(listed.read_text().split(), [])
+
+
+class FirstWindow(unittest.TestCase):
+    """The made-up build writes programs that say which pass they are from. Its optimizer waits for the file `go`."""
+
+    def setUp(self):
+        self.clone = clone = Clone(self, FEDORA)
+        (clone.top / "build/zablab").unlink()
+        for folder in "engine", "ui", "resources", "translations", "docs":
+            (clone.top / folder).mkdir()
+        clone.fake("program", f'cd "{clone.top}"; echo "$* from PASS" >>shown; [ ! -f window ] || [ -n "$*" ] || . ./window')
+        clone.fake("bin/cmake", f"""case $1 in
+            -B) sed -i /FIRST_PASS/d build/CMakeCache.txt; echo "ZAB_FIRST_PASS:BOOL=${{3#*=}}" >>build/CMakeCache.txt ;;
+            --build) grep -q PASS:BOOL=ON build/CMakeCache.txt && pass=first || pass=optimized
+                [ $pass = first ] || {{ echo "$$ $(nice)" >optimizer; until [ -f go ]; do sleep 0.05; done; }}
+                for name in zablab zab; do rm -f build/$name; cp program build/$name; sed -i s/PASS/$pass/ build/$name; done ;;
+            *) {CONFIGURES} ;;
+            esac""")
+
+    def start(self, window="", **variables):
+        """Returns the pass that the window's program is from."""
+        (self.clone.top / "window").write_text(window)
+        self.assertEqual(self.clone.lab("run", DISPLAY=":1", **variables), 0, self.clone.said)
+        return (self.clone.top / "shown").read_text().split()[-1]
+
+    def test_the_window_opens_first_and_the_optimizer_ends_with_it(self):
+        for _ in range(2):
+            (self.clone.top / "optimizer").write_text("")
+            self.assertEqual(self.start("until [ -s optimizer ]; do sleep 0.05; done"), "first")
+            self.assertIn("optimizing while the window is open", self.clone.said)
+            process, niceness = map(int, (self.clone.top / "optimizer").read_text().split())
+            self.assertEqual(niceness, 19)
+            self.assertRaises(ProcessLookupError, os.kill, process, 0)
+        self.assertEqual(self.clone.calls("cmake -B"), [], "the second start went back to the first pass")
+
+    def test_later_starts_are_optimized(self):
+        self.start("touch go; while [ -f build/zablab-first-pass.wanted ]; do sleep 0.05; done")
+        self.assertEqual(self.start(), "optimized")
+        self.assertNotIn("optimizing", self.clone.said)
+
+    def test_a_changed_source_repeats_an_unfinished_first_pass(self):
+        self.start()
+        os.utime(self.clone.top / "build/zablab-first-pass", (0, 0))
+        self.assertEqual(self.start(), "first")
+        self.assertRegex(self.clone.calls("cmake --build")[0], "--target zablab$")
+
+    def test_tests_get_the_optimized_programs(self):
+        self.start()
+        (self.clone.top / "go").touch()
+        self.assertEqual(self.clone.lab("test"), 0, self.clone.said)
+        self.assertIn("from optimized", (self.clone.top / "build/zab").read_text())
+        self.assertEqual(self.start(), "optimized")
+
+    def test_gcc_has_no_first_pass(self):
+        (self.clone.top / "go").touch()
+        self.assertEqual(self.start(CXX="g++"), "optimized")
+
+    def test_the_exit_code_is_that_of_the_window(self):
+        (self.clone.top / "window").write_text("exit 2")
+        self.assertEqual(self.clone.lab("run", DISPLAY=":1"), 2)
 
 
 unittest.main(verbosity=2)
