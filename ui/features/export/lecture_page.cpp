@@ -32,9 +32,9 @@ QString webDetails(const QString& summary, const QString& markup, const char* cl
         .arg(webClass(className), QLatin1String(isOpen ? " open" : ""), webElement("summary", summary), markup);
 }
 
-class PageWriter {
+class HtmlWriter {
 public:
-    PageWriter(const Lecture& lecture, const Pulse& pulse) : m_lecture(lecture), m_pulse(pulse) {
+    HtmlWriter(const Lecture& lecture, const Pulse& pulse) : m_lecture(lecture), m_pulse(pulse) {
         for (const Chapter& chapter : lecture.chapters)
             for (const Stop& stop : chapter.stops) m_all += 2 * (1 + stop.pictures.size());
     }
@@ -339,7 +339,7 @@ WebBody indexBody() {
 }  // namespace
 
 QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse) {
-    PageWriter writer(lecture, pulse);
+    HtmlWriter writer(lecture, pulse);
     QByteArray page;
     // Fewest pictures first: each version reuses the figures of the one before, and the first that is too large ends
     // the work.
