@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/announcer.h"
 
+#include "engine/core/platform/screen_reader.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/reader_filter.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -56,11 +57,12 @@ void Announcer::say(const QString& words) {
 }
 
 /// Qt 6.4 has no event for an announcement. On Linux, readers speak a notification that appears. On Windows, Qt
-/// would only play a system sound for an alert.
+/// drops that event, so the system is told directly.
 void Announcer::speak() {
     setAccessibleName(std::exchange(m_unspoken, {}).join(QLatin1Char('\n')));
     QAccessibleEvent event(this, QAccessible::ObjectShow);
     QAccessible::updateAccessibility(&event);
+    platform::announce(effectiveWinId(), accessibleName().toStdU16String());
 }
 
 void Announcer::explain(EventId event) {
