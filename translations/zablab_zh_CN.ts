@@ -34541,6 +34541,10 @@ Screenshots: %1, saved in %2</source>
         <translation>已保存，未生效</translation>
     </message>
     <message>
+        <source>saved</source>
+        <translation>已保存</translation>
+    </message>
+    <message>
         <source>watch: %1</source>
         <translation>监听：%1</translation>
     </message>

@@ -85,6 +85,12 @@ bool isUnsettled(const ServerView& server, const LogCell& entry, const std::stri
     return !isRunning(server) || (server.serving ? entry.look != LogLook::Applied : !entry.committed);
 }
 
+/// A stopped server applies nothing, so there a committed write is simply saved.
+QString plainStateOf(const ServerView& server, const LogCell& entry) {
+    if (entry.look < LogLook::Fsynced) return ViewText::tr("saving");
+    return entry.committed && !isRunning(server) ? ViewText::tr("saved") : ViewText::tr("saved, not final");
+}
+
 /// The most telling first.
 QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const std::string& path, const Znode* znode) {
     QStringList remarks;
@@ -93,7 +99,7 @@ QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const 
         const bool isSaved = entry.look >= LogLook::Fsynced;
         if (in.shows(Detail::Zxids))
             remarks = {(isSaved ? StageText::tr("in log: %1") : StageText::tr("writing %1")).arg(zxidWord(entry.zxid))};
-        else remarks = {isSaved ? ViewText::tr("saved, not final") : ViewText::tr("saving")};
+        else remarks = {plainStateOf(server, entry)};
     }
     for (const WatchView& watch : server.watches) {
         if (watch.path != path || watch.sessions.empty()) continue;
@@ -153,7 +159,7 @@ void drawLargeValue(Canvas& canvas, const ViewInput& in, const ServerView& serve
     const QString name = QString::fromStdString(path);
     QString text = znode ? holdingWord(path, znode->data) : QString(), brief;
     if (isOpen) {
-        brief = open->look >= LogLook::Fsynced ? ViewText::tr("saved, not final") : ViewText::tr("saving");
+        brief = plainStateOf(server, *open);
         text = ViewText::tr("%1: %2").arg(name, brief);
     }
     canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},

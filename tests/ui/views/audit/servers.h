@@ -71,6 +71,10 @@ inline void auditValue(const Picture& p, const Item& value) {
         if (value.text().endsWith(' ' + spell(entry.zxid)) && p.options.variants.empty())
             value.reads<"a value tells whether its next write is on disk">(
                 "^(in log|writing)", entry.look >= LogLook::Fsynced ? "in log" : "writing");
+    const auto newest = std::ranges::find(s.log.rbegin(), s.log.rend(), value.target.path, &LogCell::path);
+    if (!isRunning(s) && newest != s.log.rend() && !newest->voided && value.says("^(saved)"))
+        value.equal<"a stopped server's write is final if it is committed">(!value.says("(not final)"),
+                                                                            newest->committed, newest->committed);
     if (const WatchView* watch = findBy(s.watches, value.target.path, &WatchView::path))
         value.reads<"a value counts its server's watches">(R"(watch ×(\d+))", watch->sessions.size());
     if (!znode || !isRunning(s) || !p.isRoomy || p.view == ViewKind::Overview || !p.options.variants.empty()) return;
