@@ -119,6 +119,7 @@ buildWithProgress() {
             "Expect $((seconds / 100 + 1)) to $((seconds / 55 + 2)) minutes, or longer on an old computer."
     fi
     {
+        export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}  # Large pages make the compiler faster.
         NINJA_STATUS='step ' ${niceness:+nice -n "$niceness"} cmake --build "$folder" --parallel "$jobs" ${1:+--target "$@"} 2>&1 || status=$?
         echo "exit $status"
     } | showProgress "$total" "$calls" "$jobs"
