@@ -376,12 +376,13 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
 }
 
 void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std::vector<EntryState> states) {
-    Zxid newest = Zxid::make(1, 0);
+    std::optional<Zxid> newest;  // A standalone server writes in epoch 0.
     for (const ServerView& server : in.cluster.servers)
         for (const LogCell& entry : server.log)
-            if (entry.zxid.epoch() > newest.epoch() &&
+            if ((!newest || entry.zxid.epoch() > newest->epoch()) &&
                 canvas.has({.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}))
                 newest = entry.zxid;
+    const Ink ink = entryInk(in, newest.value_or(Zxid::make(1, 0)));
     const Type type = softType(canvas);
     double width = -1;
     for (const EntryState state : states) width += canvas.widthOf(entryStateWord(state), type) + 2.4;
@@ -390,7 +391,7 @@ void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std:
     canvas.begin({});
     double x = line.right() - width;
     for (const EntryState state : states) {
-        canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, state, entryInk(in, newest)), Edge::Normal, 0.2);
+        canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, state, ink), Edge::Normal, 0.2);
         x += canvas.text({x + 1.4, line.top(), width, line.height()}, {entryStateWord(state)}, type) + 2.4;
     }
 }
