@@ -243,9 +243,7 @@ void SequenceReader::takeWritePacket(const Event& e) {
 
 // A new leader's history ends with an older epoch's entries in their order, so its last one tells which it has.
 QString SequenceReader::decideWrites(const Event& established) {
-    const Event* election = m_in.trace.newest({{EventKind::LeaderElected}, established.actor, established.id});
-    if (!election) return {};
-    const Zxid last = fields::Vote{*election}.zxid();
+    const Zxid last = fields::Established{established}.lastZxid();
     QStringList kept, dropped;
     for (auto& [zxid, write] : m_writes) {
         if (std::exchange(write.isDecided, true)) continue;
