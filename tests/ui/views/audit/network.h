@@ -91,7 +91,7 @@ inline void auditWordsOfWires(const Picture& p) {
             const QString way = m.from == client ? spell("to", m.to) : spell("from", m.from);
             return (m.from == client || m.to == client) && words.labels.join(u' ').endsWith(way);
         };
-        if (!words.labels.join(u' ').contains(u'…'))
+        if (!words.text().isEmpty() && !words.text().contains(u'…'))
             words.holds<"a client's packet names its server">(std::ranges::any_of(p.cluster.packets, isNamed));
     }
 }
@@ -116,8 +116,12 @@ inline void auditMessages(const Picture& p) {
             item.holds<"a message goes from its sender's row to its receiver's">(
                 p.isInRow(m->from, item.route.first()) && p.isInRow(m->to, item.route.last()));
         if (p.view != ViewKind::Overview) continue;
+        // Between two cards that nearly touch, a point is close to both.
+        const auto isAt = [&p](QPointF end, ActorId actor, ActorId other) {
+            return p.isNearer(end, actor, other) || Picture::distance(end, p.card(actor).bounds) < 12;
+        };
         item.holds<"a message goes from its sender's card to its receiver's">(
-            p.isNearer(item.route.first(), m->from, m->to) && p.isNearer(item.route.last(), m->to, m->from));
+            isAt(item.route.first(), m->from, m->to) && isAt(item.route.last(), m->to, m->from));
         item.equal<"a held message is dashed">(item.isDashed(), m->held, m->held);
         for (const Arrow& arrow : item.arrows())
             item.holds<"a message's arrow points ahead">(QLineF(arrow.tip, item.route.first()).length() >

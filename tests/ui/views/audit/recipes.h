@@ -17,8 +17,10 @@ inline void auditContender(const Picture& p, const RecipeView& recipe, const Rec
     if (!card || !isChain(recipe.kind)) return;
     const RecipeZnodeView* znode = findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
     card.saysOnlyIf<"only a holder holds">("^(HOLDS|LEADS|READS|WRITES)", part.state == Holding);
+    // A server that lags may still show a znode whose deletion is committed.
+    const bool mayBeGone = recipe.server && p.server(recipe.server).lastProcessed < p.cluster.committed;
     card.saysOnlyIf<"only a holder without its znode is stale">(
-        "^(thinks|stale)", part.state == Holding && (!znode || znode != recipe.znodes.data()));
+        "^(thinks|stale)", part.state == Holding && (!znode || znode != recipe.znodes.data() || mayBeGone));
     card.saysOnlyIf<"only a waiter waits">("(waiting|ahead of it|in line)", part.state == Waiting);
     if (card.says("^(HOLDS|LEADS)"))
         card.holds<"a holder still has its znode">(

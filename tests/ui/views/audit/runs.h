@@ -22,7 +22,8 @@ inline std::string times(int count, const char* lines) {
 }
 
 /// Carries out lines that end in semicolons, and returns the first that was refused. "look" audits the pictures, and
-/// "look 4 3" does so four times, each after three more inputs.
+/// "look 4 3" does so four times, each after three more inputs. "next 4" looks after each of four steps of Next, which
+/// have a subject, and "votes 4" steps by vote.
 inline QString play(Lab& lab, const std::string& lines, const Look& look) {
     QString refused;
     for (const QString& part : QString::fromStdString(lines).split(';', Qt::SkipEmptyParts)) {
@@ -32,6 +33,11 @@ inline QString play(Lab& lab, const std::string& lines, const Look& look) {
                 for (int inputs = line.section(' ', 2, 2).toInt(); inputs > 0; --inputs) lab.stepInput();
                 look(lab);
             }
+            continue;
+        }
+        if (line.startsWith("next") || line.startsWith("votes")) {
+            const StepSize size = line.startsWith("next") ? StepSize::Normal : StepSize::Vote;
+            for (int steps = line.section(' ', 1, 1).toInt(); steps > 0 && lab.stepForward(size); --steps) look(lab);
             continue;
         }
         const auto parsed = parseLine(line.toStdString(), lab.scenario());
@@ -150,12 +156,47 @@ inline std::vector<StagedRun> crowdedRuns(const std::string& start) {
     };
 }
 
+/// Each of these runs reaches a branch of the views that no other one takes.
+inline std::vector<StagedRun> rareRuns(const std::string& start) {
+    return {
+        {"steps of a write", "servers 3", start + R"(C3 get /a watch; run 1s; C1 set /a "y"; next 8;)"},
+        {"steps of a failover", "servers 3", start + "crash S3; next 12; start S3; next 6;"},
+        {"steps of a handover", "servers 3", start + times(3, "C% lock /l; run 100ms;") + "C1 release /l; next 10;"},
+        {"newer history wins", "servers 3",
+         start + R"(crash S2; C3 set /a "y"; run 1s; crash S3; run 1s; start S2; run 2s; look;)"},
+        {"history and id win", "servers 5",
+         start + R"(crash S4; C3 set /a "y"; run 1s; crash S5; start S4; run 2s; look;)"},
+        {"newer epoch", "servers 3",
+         start + "crash S3; run 1s; crash S1; crash S2; start S3; start S1; votes 5; run 2s; look;"},
+        {"late server", "servers 3", "start S2 S3; run 1s; start S1; votes 5;"},
+        {"older round", "servers 3", start + "crash S3; crash S2; run 1s; start S2; votes 6;"},
+        {"lost candidate", "servers 5", "start all; votes 6; crash S5; look; votes 3;"},
+        {"frozen old leader", "servers 3", start + "freeze S3; run 12s; look; thaw S3; look 3 3;"},
+        {"stale read", "servers 3", start + R"(cut S1; C2 set /a "y"; run 1s; C3 get /a; run 1s; look;)"},
+        {"dropped write", "servers 3", start + "cut S3; C2 create /lost; run 100ms; crash S3; run 12s; look;"},
+        {"handover", "servers 3\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"",
+         start + R"(C2 auth digest "super:test"; run 1s; C2 reconfig remove S3; C2 set /a "y" async; next 14;)"},
+        {"wrong version", "servers 3", start + R"(C1 set /a "y"; run 1s; C2 set /a "z" version 0; run 1s; look;)"},
+        {"lost ACK", "servers 3", start + R"(link S1-S3 latency 300ms; C2 set /a "y"; run 400ms; crash S1; look;)"},
+        {"far apart", "servers 5",
+         start + "crash S4;" + times(9, "C1 create /m%;") + "run 1s; crash S1;" + times(9, "C1 create /n%;") +
+             "run 1s; look;"},
+        {"shared lasting watch", "servers 3",
+         start +
+             "C4 connect S2; run 1s; C4 watch /a recursive; C1 watch /a persistent; C2 children /a watch; C2 exists /b watch;"
+             "run 1s; look;"},
+        {"vanished znode", "servers 3", start + "C1 create /e ephemeral; run 1s; C1 crash; run 40s; look;"},
+        {"standalone", "servers 1", R"(start all; run 1s; C1 connect S1; C1 create /a "x"; look 3 2; run 1s; look;)"},
+    };
+}
+
 inline std::vector<StagedRun> stagedRuns() {
     const std::string start =
         R"(start all; run 1s; C1 connect S2; C2 connect S3; C3 connect S1; C1 create /a "x"; run 1s;)";
     std::vector<StagedRun> runs = runsOfServers(start);
     std::ranges::copy(runsOfClients(start), std::back_inserter(runs));
     std::ranges::copy(crowdedRuns(start), std::back_inserter(runs));
+    std::ranges::copy(rareRuns(start), std::back_inserter(runs));
     return runs;
 }
 
@@ -183,7 +224,10 @@ inline void playRandomRun(std::uint64_t seed, const Look& look) {
             if (i == burdened) play(lab, burdenOf(random), look);
             const SimTime pause = act();
             play(lab,
-                 QString("look 1 %1; run %2ms; look;").arg(random.below(25)).arg(1 + pause.us / 1000).toStdString(),
+                 QString("look 1 %1; next 1; run %2ms; look;")
+                     .arg(random.below(25))
+                     .arg(1 + pause.us / 1000)
+                     .toStdString(),
                  look);
         }
     };

@@ -21,7 +21,7 @@ inline void auditRole(const Picture& p, const Item& card, const ServerView& s) {
     if (p.cluster.servers.size() == 1) return;
     if (card.hasIcon("crown") || (p.isRoomy && p.view != ViewKind::Cap))
         card.equal<"a leader has a crown">(card.hasIcon("crown"), isUp && leads(s), leads(s));
-    if (isUp && s.member)
+    if (isUp && s.member && p.shows(Detail::Roles))
         card.holds<"a server has its role's color">(Picture::hasInk(card.shapes.at(0).stroke, kInks.at(state)),
                                                     s.observer);
 }
@@ -173,7 +173,7 @@ inline void auditServers(const Picture& p) {
     for (const Item& value : p.all("value")) auditValue(p, value);
     auditSides(p);
     const int more = p.one("more servers").more();
-    if (p.view != ViewKind::Cap)
+    if (p.view != ViewKind::Cap && p.shows(Detail::Servers))
         p.whole.equal<"every server is drawn or counted">(std::ssize(p.all("server")) + more, p.cluster.servers.size(),
                                                           more > 1);
     const bool broadcasts = std::ranges::any_of(p.cluster.servers, [](const ServerView& s) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares what the views draw with the simulator's state. Each claim is a row, which fails if a picture breaks it, or
 // if no staged run has a telling case for it. With ZAB_PICTURES=FOLDER, the first picture of each failure is saved.
+#include "engine/simulator/lab/step_ends.h"
 #include "tests/ui/views/audit/acks.h"
 #include "tests/ui/views/audit/branches.h"
 #include "tests/ui/views/audit/buttons.h"
@@ -12,6 +13,7 @@
 #include "tests/ui/views/audit/omissions.h"
 #include "tests/ui/views/audit/recipes.h"
 #include "tests/ui/views/audit/registries.h"
+#include "tests/ui/views/audit/remarks.h"
 #include "tests/ui/views/audit/runs.h"
 #include "tests/ui/views/audit/votes.h"
 #include "tests/ui/views/expected_packets.h"
@@ -39,6 +41,7 @@ class TestPictureAudit : public ViewFixture {
         auditClients(p);
         auditMessages(p);
         auditButtons(p);
+        auditRemarks(p);
         if (p.view == Overview) auditLeadersCount(p);
         if (p.showsElection()) auditLinksToLeaders(p);
         if (p.view == Overview) auditOverviewLinks(p);
@@ -102,6 +105,7 @@ class TestPictureAudit : public ViewFixture {
         moment.options.stories[2] = stories.of(ClientId{2}, moment.trace);
         tests::Moment due = moment;
         due.cluster.packets = tests::expectedPackets(moment.cluster, moment.trace);
+        const StepSubject subject = moment.cluster.subject;
         const QString repeat = QString("; repeat with: %1./lab test tst_picture_audit")
                                    .arg(seed > 0 ? QString("ZAB_SEED=%1 ").arg(seed) : QString());
         for (std::size_t i = 0; i < m_places.size(); ++i) {
@@ -110,6 +114,8 @@ class TestPictureAudit : public ViewFixture {
             moment.options.details = place.details;
             moment.options.hidePings = !place.isInspected;
             moment.options.stepByVote = place.isInspected;
+            due.cluster.subject = moment.cluster.subject =
+                place.isInspected ? detailOf(subject, StepSize::Vote, moment.trace) : subject;
             moment.options.toggled.clear();
             if (place.isInspected) moment.options.toggled.insert("tree all /");
             moment.options.opened.assign(i % 2 == 0 ? 1 : 0, ClientId{2});
@@ -144,6 +150,28 @@ class TestPictureAudit : public ViewFixture {
             {lab, due, ViewKind::Sequence, endOfTimeline(moment), {moment.name + "-timeline" + repeat, seed == 0}});
     }
 
+    /// A lesson has its own view and details, and only its pictures reach the simplest forms of a card.
+    static void lookAtLesson(const QFileInfo& lesson) {
+        QFile file(lesson.filePath());
+        ZAB_CHECK(file.open(QIODevice::ReadOnly));
+        tests::OwnPlayer player(tests::scriptOf(file.readAll().toStdString()));
+        while (player.narrates()) {
+            player.nextBeat();
+            const QString name = QString("%1-text%2").arg(lesson.baseName()).arg(player.saysDone());
+            tests::Moment moment = tests::momentOf(player.own, name);
+            moment.options.details = player.shownDetails();
+            tests::Moment due = moment;
+            due.cluster.packets = tests::expectedPackets(moment.cluster, moment.trace);
+            const ViewKind view = player.chosenView().value_or(moment.ownView);
+            audit({player.own,
+                   due,
+                   view,
+                   sceneOf(view, moment, kUsualSize, pictures::Picture::theme()),
+                   {name + "; repeat with: ./lab test tst_picture_audit", true}});
+            saveIfFailed(view, moment, kUsualSize, name);
+        }
+    }
+
 private slots:
     void initTestCase() {
         Language language;
@@ -162,6 +190,8 @@ private slots:
             Lab lab(tests::scriptOf(run.setUp + '\n').scenario);
             m_refused += pictures::play(lab, run.lines, [&](const Lab& now) { look(now, run.name, 0); });
         }
+        for (const QFileInfo& lesson : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"}))
+            if (!qEnvironmentVariableIsSet("ZAB_SEED")) lookAtLesson(lesson);
         for (const std::uint64_t seed : tests::seedsToTry(8, 400))
             pictures::playRandomRun(seed, [&](const Lab& now) { look(now, QString("seed%1").arg(seed), seed); });
     }

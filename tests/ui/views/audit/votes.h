@@ -150,11 +150,13 @@ inline void auditElectionRemarks(const Picture& p) {
     if (const Item& comparison = p.one("comparison")) {
         const Event& decision = p.trace.at(comparison.target.event);
         const fields::VoteOrder order{decision};
-        remark.reads<"a comparison names who compared and who won">(R"(^(S\d+) compared.*: (S\d+) is better)",
-                                                                    spell(decision.actor, order.winner()));
+        remark.reads<"a comparison names who compared and who won">(
+            R"(^(S\d+) compared.*: (S\d+) is better)", spell(decision.actor, order.winner()),
+            order.winner() == p.server(decision.actor.server()).id);
         const std::map<RuleId, int> fieldOf{{RuleId::VoteHigherEpochWins, 0}, {RuleId::VoteNewerZxidWins, 1}};
+        const bool endsInTie = remark.says(R"((won against S\d+ and))");
         for (const Item& column : p.all("field")) {
-            const int deciding = fieldOf.contains(decision.rule) ? fieldOf.at(decision.rule) : 2;
+            const int deciding = fieldOf.contains(decision.rule) && !endsInTie ? fieldOf.at(decision.rule) : 2;
             column.equal<"a comparison marks the field of its rule">(column.shapes.at(0).kind == ShapeKind::Rect,
                                                                      column.first == deciding, deciding == 1);
             column.saysOnlyIf<"only the fields after the deciding one are unused">("(unused)", column.first > deciding);

@@ -60,7 +60,8 @@ inline void auditChildren(const Picture& p, const Item& parent) {
     const Item *window = findBy(p.all(""), QString("tree window"), &Item::key),
                *extent = findBy(p.all(""), QString("tree extent"), &Item::key);
     const Znode* znode = tree.find(path);
-    const bool isWhole = window && extent ? window->bounds.adjusted(-1, -1, 1, 1).contains(extent->bounds) : p.isRoomy;
+    const bool isWhole = window && extent ? window->bounds.adjusted(-1, -1, 1, 1).contains(extent->bounds)
+                                          : p.isRoomy && !p.whole.says("(out of view)");
     if (!znode || !isWhole) return;
     const int due = znode->numChildren - (path == "/" ? 1 : 0), more = p.at("rest", path).more();
     if (rows.empty() && due > 0) parent.holds<"a closed znode can be opened">(p.at("fold", path).isDrawn);
