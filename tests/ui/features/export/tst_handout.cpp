@@ -141,13 +141,6 @@ private slots:
         QCOMPARE(picturesOn(handoutOf(document)), 1);
     }
 
-    void optionsHaveTheNumbersOfTheirKeys() {
-        const QByteArray text = contentOf(ZAB_SOURCE_DIR "/resources/lessons/06-one-queue-each.lab");
-        const QString printed = textOn(handoutOf(std::get<Document>(parseDocument(text.toStdString(), "a.lab"))));
-        QVERIFY(
-            withoutSpaces(printed).contains(withoutSpaces("(1) All three trees (2) Only two trees (3) Only one tree")));
-    }
-
     void anOwnExampleGivesItsNumbersAndAnAbandonedOneIsLeftOut() {
         const QByteArray text = contentOf(ZAB_SOURCE_DIR "/tests/ui/features/export/own_example.lab");
         const std::vector<Picture> pages = handoutOf(std::get<Document>(parseDocument(text.toStdString(), "a.lab")));

@@ -2,8 +2,9 @@
 // The class window shows what the lecturer teaches with, and nothing that is the lecturer's own. These tests present in
 // a window, and tests/desktop uses real screens. ZAB_SEED=N runs one seed, and ZAB_ALL=1 runs many.
 #include "tests/sample.h"
-#include "tests/ui/widgets/classroom/painted_text.h"
+#include "tests/ui/widgets/classroom/seen_parts.h"
 #include "tests/ui/widgets/questions/question_window.h"
+#include "ui/features/course/curriculum.h"
 #include "ui/widgets/classroom/class_picture.h"
 #include "ui/widgets/classroom/class_screens.h"
 #include "ui/widgets/classroom/class_window.h"
@@ -85,6 +86,7 @@ class TestClassWindow : public QuestionWindow {
     }
     void actAtRandom(std::mt19937& random, const QTemporaryDir& folder);
     void checkThatNothingPrivateIsSeen(bool wasRevealed);
+    void checkThatBothWindowsAgree();
 
     QStringList m_log;
 
@@ -304,13 +306,24 @@ private slots:
             QVERIFY(frame->stage().isProjected() && !frame->heading().isEmpty());
             QVERIFY(seen().contains(frame->heading()) && seen().contains(frame->sentence()));
         }
-        const auto leftOnWall = [this](const StageFrame& frame) {
-            const QList<QLabel*> labels = wall().findChildren<QLabel*>();
-            return (*std::ranges::find(labels, frame.heading(), &QLabel::text))->x();
-        };
-        // The newer branch is the shown one, and both windows put it on the right.
+        // The newer branch is the shown one, and stands on the right.
         QVERIFY(stages.shown().x() > stages.beside().x());
-        QVERIFY(leftOnWall(stages.shown()) > leftOnWall(stages.beside()));
+        checkThatBothWindowsAgree();
+    }
+
+    void bothWindowsAgreeThroughALesson() {
+        for (const CourseLesson& lesson : tests::sampleOf(courseLessons(), 10)) {
+            m_log = {lesson.path};
+            QVERIFY(m_window->documents().open(lesson.path));
+            if (!part<ClassScreens>().classWindow()) present();
+            while (progress().beat < progress().beats && !QTest::currentTestFailed()) {
+                press(Qt::Key_PageDown);
+                if (poll().takesVotes())
+                    for (const Qt::Key key : {Qt::Key_1, Qt::Key_2, Qt::Key_2}) press(key);
+                checkThatBothWindowsAgree();
+                QVERIFY2(seen().contains(caption()), qPrintable(caption()));
+            }
+        }
     }
 
     void theChoiceIsRemembered() {
@@ -351,6 +364,7 @@ private slots:
                 wasRevealed || poll().isRevealed() || caption().contains("Equal logs") || caption() == "The end.";
             checkThatNothingPrivateIsSeen(wasRevealed);
             closeDialogs();
+            checkThatBothWindowsAgree();
         }
     }
 };
@@ -406,6 +420,29 @@ void TestClassWindow::checkThatNothingPrivateIsSeen(bool wasRevealed) {
     QVERIFY2(wasRevealed || !text.contains("Equallogs"), qPrintable(text));
     for (const OptionTile* option : wall().findChildren<OptionTile*>())
         QVERIFY(!option->isVisible() || poll().isRevealed() || option->face().verdict == OptionTile::Face::Mark::None);
+}
+
+void TestClassWindow::checkThatBothWindowsAgree() {
+    if (shell().mode.layout().home || shell().mode.layout().holdsClassPicture) return;
+    QCOMPARE(tests::optionsOn(wall()), tests::optionsOn(*m_window));
+    for (QLabel* label : tests::inReadingOrder<QLabel>(wall(), "caption")) {
+        // The lecturer's caption may go on with advice, or give way to a prompt. A long one is cut on the wall.
+        const QString due = part<CaptionBar>().forClass().caption;
+        QVERIFY2(tests::PaintedText(*label).contains(due) || label->toolTip() == due, qPrintable(due));
+    }
+
+    const TwinStages& stages = part<TwinStages>();
+    std::vector<const StageFrame*> frames{&stages.shown()};
+    if (progress().comparison) frames.push_back(&stages.beside());
+    std::ranges::sort(frames, {}, &QWidget::x);
+    QCOMPARE(tests::inReadingOrder<ClassPicture>(wall()).size(), frames.size());
+    if (!progress().comparison) return;
+    const std::vector<QLabel*> headings = tests::inReadingOrder<QLabel>(wall(), "classHeading"),
+                               sentences = tests::inReadingOrder<QLabel>(wall(), "branchCaption");
+    for (std::size_t side = 0; side < frames.size(); ++side) {
+        QCOMPARE(headings.at(side)->text(), frames[side]->heading());
+        QVERIFY(tests::PaintedText(*sentences.at(side)).contains(frames[side]->sentence().left(20)));
+    }
 }
 
 QTEST_MAIN(TestClassWindow)
