@@ -4889,7 +4889,7 @@
         <translation>最后的 zxid，例如 9、2.9 或 0x200000009</translation>
     </message>
     <message>
-        <source>This prompt fits %1 too. The command runs as %2.</source>
+        <source>This prompt could also belong to %1. The command runs as %2.</source>
         <translation>这个提示符也可能属于 %1。这条命令由 %2 执行。</translation>
     </message>
     <message>
@@ -4941,24 +4941,24 @@
         <translation>轮到你了：%1（第 %2 题）</translation>
     </message>
     <message>
-        <source>We crash %1. Can writes go on through %2?</source>
+        <source>We crash %1. Can clients still write through %2?</source>
         <translation>我们让 %1 崩溃。还能通过 %2 写入吗？</translation>
     </message>
     <message>
-        <source>The network cuts %1 off from the rest. Can writes go on through %2?</source>
+        <source>The network cuts %1 off from the rest. Can clients still write through %2?</source>
         <translation>网络把 %1 与其余服务器隔开。还能通过 %2 写入吗？</translation>
     </message>
     <message>
-        <source>We crash %1. The network cuts %2 off from the rest. Can writes go on through %3?</source>
+        <source>We crash %1. The network cuts %2 off from the rest. Can clients still write through %3?</source>
         <translation>我们让 %1 崩溃，网络又把 %2 与其余服务器隔开。还能通过 %3 写入吗？</translation>
     </message>
     <message>
-        <source>Writes go on. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4.</source>
+        <source>Writes continue. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4.</source>
         <translation>写入可以继续。算上自己，%1 能连上 %3 台服务器中的 %2 台，而过半需要 %4 台。</translation>
     </message>
     <message>
-        <source>Writes stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, however many have crashed.</source>
-        <translation>写入停止。算上自己，%1 只能连上 %3 台服务器中的 %2 台。不管有几台崩溃，过半都需要 %4 台。</translation>
+        <source>Writes through %1 stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, even if some have crashed.</source>
+        <translation>无法再通过 %1 写入。算上自己，%1 只能连上 %3 台服务器中的 %2 台。即使有服务器崩溃，过半也需要 %4 台。</translation>
     </message>
     <message>
         <source>Observers count toward a quorum.</source>
@@ -4969,7 +4969,7 @@
         <translation>运行的服务器够吗？如果够，就比较它们最后的 zxid：先比 epoch，再比计数器。</translation>
     </message>
     <message>
-        <source>%1 leads. Of the servers that run, it has the newest last zxid, %2. The id would only break a tie.</source>
+        <source>%1 leads. Of the running servers, it has the newest last zxid, %2. The id would only break a tie.</source>
         <translation>%1 成为 leader。在运行的服务器中，它最后的 zxid %2 最新。myid 只在平局时起作用。</translation>
     </message>
     <message>
@@ -4977,7 +4977,7 @@
         <translation>%1 凭 %2 成为 leader。%3 的日志并不短，但止于 %4，而先比较的是 epoch。</translation>
     </message>
     <message>
-        <source>%1 leads. Of the servers that run, %2 have the newest last zxid, %3. The larger id breaks that tie.</source>
+        <source>%1 leads. Of the running servers, %2 have the newest last zxid, %3. The largest id breaks the tie.</source>
         <translation>%1 成为 leader。在运行的服务器中，%2 最后的 zxid %3 最新，平局由更大的 myid 决定。</translation>
     </message>
     <message>
@@ -5009,11 +5009,11 @@
         <translation>比较选票时先看 myid。</translation>
     </message>
     <message>
-        <source>Put the five disks in order, the leader&apos;s too. How many of them are a quorum?</source>
-        <translation>把五块磁盘排个序，leader 的也算。几块才过半？</translation>
+        <source>Sort the five disks by speed, including the leader&apos;s. How many of them make a quorum?</source>
+        <translation>把五块磁盘按速度排序，leader 的也算。几块才过半？</translation>
     </message>
     <message>
-        <source>%1&apos;s ACK is the third, after those of %2 and %3, and 3 of 5 are a quorum. The leader&apos;s counts once its disk is done.</source>
+        <source>%1&apos;s ACK is the third, after %2&apos;s and %3&apos;s, and 3 of 5 are a quorum. Even the leader counts only once its disk is done.</source>
         <translation>%1 的 ACK 排在 %2 和 %3 之后，是第三个，5 台中的 3 台就已过半。leader 要等自己写完磁盘才算数。</translation>
     </message>
     <message>
@@ -5033,7 +5033,7 @@
         <translation>%1 崩溃。有了 leader 之后，C1 写入一次。这次写入得到哪个 zxid？</translation>
     </message>
     <message>
-        <source>%1 crashes. The next leader takes over, and crashes too. Under the third, C1 writes. Which zxid does it get?</source>
+        <source>%1 crashes, and so does the next leader. Once a third leader takes over, C1 writes. Which zxid does the write get?</source>
         <translation>%1 崩溃。下一任 leader 上任后也崩溃了。第三任上任后，C1 写入一次。它得到哪个 zxid？</translation>
     </message>
     <message>
@@ -5121,7 +5121,7 @@
         <translation>由哪台服务器应答？它的树里是什么？有什么会让这次读取等待吗？</translation>
     </message>
     <message>
-        <source>The price %1</source>
+        <source>A price of %1</source>
         <translation>价格 %1</translation>
     </message>
     <message>
@@ -5149,11 +5149,11 @@
         <translation>/job 还在。C1 在 %1 秒的超时时间内换到了另一台服务器，所以会话没有结束。</translation>
     </message>
     <message>
-        <source>An ephemeral znode goes with its client&apos;s connection.</source>
+        <source>An ephemeral znode is deleted when the connection closes.</source>
         <translation>连接一断，临时节点就消失。</translation>
     </message>
     <message>
-        <source>C1 sets /a, and C2 watches or reads it: %1. How often is C2 notified?</source>
+        <source>C1 sets /a, and C2 watches or reads it: %1. How many times is C2 notified?</source>
         <translation>C1 修改 /a，C2 监听或读取它，顺序是：%1。C2 会收到几次通知？</translation>
     </message>
     <message>
@@ -5197,8 +5197,8 @@
         <translation>%1 持有锁。它重新查看了队列，发现自己的 znode 编号最小。</translation>
     </message>
     <message>
-        <source>A client that wakes up is next.</source>
-        <translation>被唤醒的客户端就是下一个持有者。</translation>
+        <source>A client that wakes up is next, with no need to recheck.</source>
+        <translation>被唤醒就是轮到自己，不用再读列表。</translation>
     </message>
     <message>
         <source>C1&apos;s session timeout is %1 s. C1 crashes, and stays down. Is its ephemeral /job still there %2 s later?</source>
@@ -5213,12 +5213,12 @@
         <translation>过半需要几台服务器？那台服务器能连上几台？</translation>
     </message>
     <message>
-        <source>Writes go on. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count.</source>
+        <source>Writes continue. Counting itself, %1 reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don&apos;t count.</source>
         <translation>写入可以继续。算上自己，%1 能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
     </message>
     <message>
-        <source>Writes stop. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count.</source>
-        <translation>写入停止。算上自己，%1 只能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
+        <source>Writes through %1 stop. Counting itself, it reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don&apos;t count.</source>
+        <translation>无法再通过 %1 写入。算上自己，%1 只能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
     </message>
     <message>
         <source>Writes end for good when the leader is lost.</source>
@@ -5245,11 +5245,11 @@
         <translation>%1 投给 %2。轮次和 epoch 都相同，而 zxid %3 比 zxid %4 新，与 myid 无关。</translation>
     </message>
     <message>
-        <source>Each disk takes its own time. C1 creates /a. Pick the server whose ACK lets the leader commit.</source>
-        <translation>每块磁盘的耗时都不同。C1 创建 /a。哪台服务器的 ACK 一到，leader 就能提交？请选出它。</translation>
+        <source>The disks have different speeds. C1 creates /a. Pick the server whose ACK completes the quorum.</source>
+        <translation>每块磁盘的速度都不同。C1 创建 /a。哪台服务器的 ACK 一到就过半？请选出它。</translation>
     </message>
     <message>
-        <source>The leader, %1, and %2 crash, and nothing in flight arrives. Pick the last write that will be kept.</source>
+        <source>%1 (the leader) and %2 crash, and nothing in flight arrives. Pick the last write that will be kept.</source>
         <translation>leader %1 和 %2 崩溃，传输中的消息全部丢失。请选出会被保留的最后一个写入。</translation>
     </message>
     <message>
@@ -5257,8 +5257,8 @@
         <translation>它的最后一个条目在 leader 的日志里吗？如果不在，leader 有更晚的 epoch 的条目吗？</translation>
     </message>
     <message>
-        <source>The leader&apos;s log lacks %1&apos;s %2, and has no later epoch. So TRUNC cuts %1&apos;s log back to %3.</source>
-        <translation>leader 的日志里没有 %1 的 %2，也没有更晚的 epoch，所以 TRUNC 把 %1 的日志截断到 %3。</translation>
+        <source>The leader&apos;s log lacks %1&apos;s %2, and has no writes of a later epoch. So TRUNC cuts %1&apos;s log back to %3.</source>
+        <translation>leader 的日志里没有 %1 的 %2，也没有更晚 epoch 的写入，所以 TRUNC 把 %1 的日志截断到 %3。</translation>
     </message>
     <message>
         <source>A server with extra writes always gets a TRUNC. Many books say so, but that changed in ZooKeeper 3.5.</source>
@@ -5790,20 +5790,20 @@
         <translation>五台空服务器逐台启动</translation>
     </message>
     <message>
-        <source>Next starts them in turn. S3 completes a quorum and leads, so S4 and S5 only join.</source>
+        <source>Click Next to start them in turn. S3 completes a quorum and leads, so S4 and S5 just follow it.</source>
         <translation>单击“下一步”，它们会依次启动。S3 启动后过半并成为 leader，S4 和 S5 只是加入。</translation>
     </message>
     <message>
-        <source>9, 9, 9, 8, 8, and S2 leads</source>
-        <translation>9、9、9、8、8，S2 是 leader</translation>
+        <source>Zxids 9, 9, 9, 8, 8, with S2 as leader</source>
+        <translation>zxid 9、9、9、8、8，S2 是 leader</translation>
     </message>
     <message>
         <source>Crash S1 and S2. S4 and S5 then switch to S3, because its zxid is newer.</source>
         <translation>让 S1 和 S2 崩溃。S4 和 S5 会改投 S3，因为它的 zxid 更新。</translation>
     </message>
     <message>
-        <source>123 against 122, and S2 leads</source>
-        <translation>123 对 122，S2 是 leader</translation>
+        <source>Zxid 123 vs. 122, and S2 leads</source>
+        <translation>zxid 123 对 122，S2 是 leader</translation>
     </message>
     <message>
         <source>Crash S2. S1 then wins over the larger id, because its zxid is newer.</source>
@@ -5822,7 +5822,7 @@
         <translation>follower 带着 5.3 回来，leader 已到 5.5</translation>
     </message>
     <message>
-        <source>Next starts S1. It gets a DIFF, with two proposals and their commits.</source>
+        <source>Click Next to start S1. It gets a DIFF, with two proposals and their commits.</source>
         <translation>单击“下一步”启动 S1。它会收到 DIFF，其中有两个提议和它们的提交。</translation>
     </message>
     <message>
@@ -5830,7 +5830,7 @@
         <translation>旧 leader 带着从未提交的写操作回来</translation>
     </message>
     <message>
-        <source>Next starts S1. It gets a SNAP. Books describe ZooKeeper 3.4, which sent TRUNC and then DIFF.</source>
+        <source>Click Next to start S1. It gets a SNAP. Many books describe ZooKeeper 3.4, which sent TRUNC and then DIFF.</source>
         <translation>单击“下一步”启动 S1。它会收到 SNAP。书上讲的是 ZooKeeper 3.4，它会先发 TRUNC，再发 DIFF。</translation>
     </message>
 </context>
@@ -11124,7 +11124,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 上的 %5 个会话过期。</translation>
     </message>
     <message>
-        <source>%1 looked for a leader for %2, until %3, although there was one.</source>
+        <source>%1 spent %2 looking for a leader, until %3, although one already existed.</source>
         <translation>虽然有 leader，%1 却寻找了 %2，直到 %3。</translation>
     </message>
     <message>
@@ -19567,7 +19567,7 @@ Screenshots: %1, saved in %2</source>
         <translation>这是初始状态。</translation>
     </message>
     <message>
-        <source>All now have S1&apos;s history. S2 had writes of epoch 1 to drop, and of epoch 2 to get. TRUNC cannot cross epochs: it got a SNAP.</source>
+        <source>All now have S1&apos;s history. S2 had to drop epoch 1 writes and get epoch 2 writes. TRUNC cannot cross epochs, so S2 got a SNAP.</source>
         <translation>现在三台都有 S1 的历史。S2 既要丢弃 epoch 1 的写入，又要补上 epoch 2 的写入。TRUNC 不能跨 epoch，所以用了 SNAP。</translation>
     </message>
     <message>
@@ -19607,23 +19607,23 @@ Screenshots: %1, saved in %2</source>
         <translation>cZxid 是创建 /shops 的 zxid，即 1.4。它以十六进制显示：高 32 位是 epoch，低 32 位是计数器。</translation>
     </message>
     <message>
-        <source>A server that is empty, or hundreds of writes behind, gets a snapshot, a copy of the whole tree: a SNAP.</source>
-        <translation>没有数据或落后几百个写入的服务器会收到快照，即整棵数据树的拷贝。这叫 SNAP（全量同步）。</translation>
+        <source>A server that is empty, or further behind than the leader&apos;s log reaches, gets a snapshot, a copy of the whole tree: a SNAP.</source>
+        <translation>没有数据、或落后到 leader 的日志接不上的服务器会收到快照，即整棵数据树的拷贝。这叫 SNAP（全量同步）。</translation>
     </message>
     <message>
         <source>One more case. S2 logged 2.2 alone, and crashed. The new leader already has a write of epoch 3. Turn S2 on.</source>
         <translation>还有一种情况。S2 独自记下了 2.2，然后崩溃了。新 leader 已经有 epoch 3 的写入。请启动 S2。</translation>
     </message>
     <message>
-        <source>S3 steps down and replays its whole log, even /tea and 1.4, which ends C2&apos;s session. No client sees that: S3 isn&apos;t serving.</source>
-        <translation>S3 退位，并重放整个日志，连 /tea 和结束 C2 会话的 1.4 也不例外。客户端看不到这些：S3 已停止服务。</translation>
+        <source>S3 steps down and replays its whole log, even /tea and its attempt to expire C2 (1.4). No client sees that: S3 isn&apos;t serving.</source>
+        <translation>S3 退位，并重放整个日志，连 /tea 和它想让 C2 过期的 1.4 也不例外。客户端看不到这些：S3 已停止服务。</translation>
     </message>
     <message>
         <source>S2 had to drop 2.2 and get 3.1. Many books say TRUNC, but in today&apos;s ZooKeeper, TRUNC cannot cross epochs. So S2 got a SNAP.</source>
         <translation>S2 要丢掉 2.2、补上 3.1。许多书上说用 TRUNC，但在如今的 ZooKeeper 中，TRUNC 不能跨 epoch，所以 S2 收到了 SNAP。</translation>
     </message>
     <message>
-        <source>Is a server&apos;s last write in the leader&apos;s log? Then DIFF. If not, does that log reach a later epoch? Then SNAP. If not, TRUNC.</source>
+        <source>If the leader&apos;s log has a server&apos;s last write: DIFF. If not: TRUNC, unless that log has writes of a later epoch. Then: SNAP.</source>
         <translation>服务器的最后一个写入在 leader 的日志里吗？在，就用 DIFF。不在，再看那份日志是否已到更晚的 epoch：是，就用 SNAP；否则用 TRUNC。</translation>
     </message>
 </context>
@@ -26500,11 +26500,11 @@ Screenshots: %1, saved in %2</source>
         <translation>给你十道新题，从最薄弱的技能开始</translation>
     </message>
     <message>
-        <source>A problem on this lesson</source>
-        <translation>本课的习题</translation>
+        <source>Practice this lesson</source>
+        <translation>练习本课</translation>
     </message>
     <message>
-        <source>Asks a new question with other numbers, and then goes on</source>
+        <source>Asks a new question with different numbers, and then continues</source>
         <translation>用另一组数字出一道新题，然后继续</translation>
     </message>
 </context>
@@ -26519,7 +26519,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 最后应用的写操作必须是一个 zxid，例如 9 或 2.9。</translation>
     </message>
     <message>
-        <source>%1 takes one zxid, or the last one of each epoch in order, such as 5.2 6.2.</source>
+        <source>For %1, type one zxid, or the last zxid of each epoch in order, such as 5.2 6.2.</source>
         <translation>%1 只能填一个 zxid，或按顺序填每个 epoch 的最后一个，例如 5.2 6.2。</translation>
     </message>
     <message>
@@ -26531,11 +26531,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的磁盘上最初最多只能有 %2 个写操作。</translation>
     </message>
     <message>
-        <source>%1&apos;s counter can be at most %2, because each write of a leader is really made.</source>
+        <source>%1&apos;s counter can be at most %2, because ZabLab has to simulate each of the leader&apos;s writes.</source>
         <translation>%1 的计数器最大为 %2，因为 leader 的每个写操作都要真实执行。</translation>
     </message>
     <message>
-        <source>%1&apos;s last applied write can be at most %2 behind the leader&apos;s last zxid.</source>
+        <source>%1&apos;s last applied write can be at most %2 writes behind the leader&apos;s last zxid.</source>
         <translation>%1 最后应用的写操作最多只能比 leader 最后的 zxid 落后 %2 个。</translation>
     </message>
     <message>
@@ -26553,8 +26553,8 @@ Screenshots: %1, saved in %2</source>
         <translation>这里 %1 不能当 leader，因为 %2 已经是 leader。</translation>
     </message>
     <message>
-        <source>%1 is not running, so it has only its disk, and nothing is applied.</source>
-        <translation>%1 没有运行，所以它只有磁盘，没有应用任何写操作。</translation>
+        <source>%1 is not running, so it has applied nothing. Leave Applied blank.</source>
+        <translation>%1 没有运行，所以没有应用任何写操作。请将“已应用”留空。</translation>
     </message>
     <message>
         <source>%1 of %2 voters</source>
@@ -26573,15 +26573,15 @@ Screenshots: %1, saved in %2</source>
         <translation>只有 %2 在运行，%1 无法继续当 leader。</translation>
     </message>
     <message>
-        <source>%1 cannot follow with %2, because its leader, %3, has only %4.</source>
+        <source>%1 cannot be a follower with zxid %2, because its leader, %3, is only at %4.</source>
         <translation>%1 不可能带着 %2 跟随，因为它的 leader %3 只到 %4。</translation>
     </message>
     <message>
-        <source>%1 cannot go on after %2 while %3 goes on after %4, because later epochs build on one history.</source>
+        <source>%1 cannot leave an epoch at %2 if %3 leaves it at %4, because later epochs build on the same history.</source>
         <translation>不可能 %1 接在 %2 之后，而 %3 接在 %4 之后，因为较晚的 epoch 都建立在同一份历史上。</translation>
     </message>
     <message>
-        <source>%1 cannot follow with %2, because a newer epoch began at %3, and each follower got that history when it joined.</source>
+        <source>%1 cannot be a follower with zxid %2, because a newer epoch began after %3, and each follower got that history when it joined.</source>
         <translation>%1 不可能带着 %2 跟随，因为更新的 epoch 从 %3 开始，每个 follower 加入时都得到了这份历史。</translation>
     </message>
     <message>
@@ -26597,8 +26597,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 不可能已应用 %2，因为它的日志只到 %3。</translation>
     </message>
     <message>
-        <source>%1 cannot have stopped at %2, because it applied its log up to %3 when it joined.</source>
-        <translation>%1 不可能停在 %2，因为它加入时已把日志应用到 %3。</translation>
+        <source>%1&apos;s last applied write cannot be %2, because it applied its log up to %3 when it joined.</source>
+        <translation>%1 最后应用的写操作不可能是 %2，因为它加入时已把日志应用到 %3。</translation>
     </message>
     <message>
         <source>%1 must have applied %2, because it waits for no COMMIT.</source>
@@ -26617,20 +26617,20 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 不可能已应用 %2 却没有 %4，因为 %3 先收到 PROPOSAL %4，后收到 COMMIT %2，而所有 FIFO 队列的顺序都相同。</translation>
     </message>
     <message>
-        <source>Your %1 is %2 here: the epoch is in the high 32 bits, and the counter in the low ones.</source>
+        <source>ZabLab shows your %1 as %2: the epoch is in the high 32 bits, and the counter in the low 32.</source>
         <translation>你输入的 %1 在这里是 %2：高 32 位是 epoch，低 32 位是计数器。</translation>
     </message>
     <message>
-        <source>Your %1 is %2 here: write %3 of epoch %4.</source>
+        <source>ZabLab shows your %1 as %2: epoch %4, counter %3.</source>
         <translation>你输入的 %1 在这里是 %2：epoch %4 的第 %3 个写操作。</translation>
     </message>
     <message>
-        <source>A stopped server has more than the leader, so %1 has just begun epoch %2.</source>
-        <translation>有一台已停止的服务器比 leader 的数据更多，所以 %1 刚刚开始 epoch %2。</translation>
+        <source>A stopped server has writes that the leader lacks, so ZabLab assumes that %1 has just begun epoch %2.</source>
+        <translation>有一台已停止的服务器带有 leader 没有的写操作，所以 ZabLab 假定 %1 刚刚开始 epoch %2。</translation>
     </message>
     <message>
-        <source>%1 has joined epoch %2, because that epoch needed a quorum.</source>
-        <translation>%1 已加入过 epoch %2，因为这个 epoch 需要过半服务器。</translation>
+        <source>ZabLab assumes that %1 joined epoch %2, because that epoch needed a quorum.</source>
+        <translation>ZabLab 假定 %1 加入过 epoch %2，因为这个 epoch 需要过半服务器。</translation>
     </message>
 </context>
 <context>
@@ -29920,7 +29920,7 @@ Screenshots: %1, saved in %2</source>
         <translation>写入中断了 %1，主要是因为凑不够过半服务器。</translation>
     </message>
     <message>
-        <source>The election waited %2 for %1 to resend its vote, which a server does only after a growing timeout.</source>
+        <source>The election waited %2 for %1 to resend its vote, because a server resends only after a timeout that grows each time.</source>
         <translation>选举等了 %2，%1 才重发选票：服务器只在超时后重发，而超时会越来越长。</translation>
     </message>
     <message>
@@ -30692,7 +30692,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%2中 %1 个在线，需要 %3 个。observer 不计在内。</translation>
     </message>
     <message>
-        <source>%2, and even the observer %1 serves no reads without one.</source>
+        <source>%2, and even the observer %1 serves no reads without a leader.</source>
         <translation>%2；没有 leader，observer %1 也不提供读服务。</translation>
     </message>
     <message>
@@ -31444,8 +31444,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的应答已经过时，因为它自己的树缺少最新的写入。</translation>
     </message>
     <message>
-        <source>%1 was refused, because the parent of %2 did not exist.</source>
-        <translation>%1 被拒绝了，因为 %2 的上一级不存在。</translation>
+        <source>%1&apos;s request was rejected, because the parent of %2 did not exist.</source>
+        <translation>%1 的请求被拒绝了，因为 %2 的上一级不存在。</translation>
     </message>
     <message>
         <source>%1 was told that %2 did not exist on %3.</source>
@@ -31456,12 +31456,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 被拒绝了，因为 %2 已经存在。</translation>
     </message>
     <message>
-        <source>%1 was refused, because there were still znodes below %2.</source>
-        <translation>%1 被拒绝了，因为 %2 下面还有 znode。</translation>
+        <source>%1&apos;s request was rejected, because there were still znodes below %2.</source>
+        <translation>%1 的请求被拒绝了，因为 %2 下面还有 znode。</translation>
     </message>
     <message>
-        <source>%1 was refused, because the parent of %2 is ephemeral.</source>
-        <translation>%1 被拒绝了，因为 %2 的上一级是临时节点。</translation>
+        <source>%1&apos;s request was rejected, because the parent of %2 is ephemeral.</source>
+        <translation>%1 的请求被拒绝了，因为 %2 的上一级是临时节点。</translation>
     </message>
     <message>
         <source>%1&apos;s request was rejected.</source>
@@ -31540,7 +31540,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 仍有过半服务器支持，继续担任 leader。</translation>
     </message>
     <message>
-        <source>No leader can be elected, because too few servers are working (%1 here, %2 needed).</source>
+        <source>No leader can be elected, because too few servers are working (only %1, with %2 needed).</source>
         <translation>选不出 leader，因为正常工作的服务器太少（现有 %1 台，需要 %2 台）。</translation>
     </message>
     <message>
@@ -31552,7 +31552,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 不再有过半服务器支持，所以退位了。</translation>
     </message>
     <message>
-        <source>%1 lacks a quorum, so it can finish no new write for now.</source>
+        <source>%1 lacks a quorum, so it cannot finish any new writes for now.</source>
         <translation>%1 没有过半服务器支持，所以暂时无法完成新的写入。</translation>
     </message>
     <message>
@@ -31564,7 +31564,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 连不上任何其他服务器，而 leader 需要 %2 票。</translation>
     </message>
     <message>
-        <source>Writes stopped for %1, and none that had succeeded was lost.</source>
+        <source>Writes stopped for %1, but no successful write was lost.</source>
         <translation>写入中断了 %1，已经成功的写入都没有丢失。</translation>
     </message>
     <message>
@@ -31688,7 +31688,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%2，它与 %1 的历史一样新，但编号更大。</translation>
     </message>
     <message>
-        <source>%1 cannot connect: it reaches no server that can serve it.</source>
+        <source>%1 cannot connect, because no server within its reach is serving clients.</source>
         <translation>%1 无法连接：它连不上任何能提供服务的服务器。</translation>
     </message>
     <message>
@@ -37186,8 +37186,8 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <translation>没有名为“%1”的技能。技能有：%2。</translation>
     </message>
     <message>
-        <source>Instead of FILE, draw a problem for each of these skills:
-all, or names with commas, such as election,catching-up</source>
+        <source>Instead of FILE, generate a problem for each of these skills:
+all, or names separated by commas, such as election,catching-up</source>
         <translation>不使用 FILE，而是为这些技能各出一道题：
 all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
@@ -37200,8 +37200,8 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>第一份的种子（默认：1001）</translation>
     </message>
     <message>
-        <source>--problems needs no file, and writes only PDF.</source>
-        <translation>--problems 不需要文件，并且只能输出 PDF。</translation>
+        <source>--problems cannot be used with a FILE, and --out must end in .pdf.</source>
+        <translation>--problems 不能与 FILE 一起使用，并且 --out 必须以 .pdf 结尾。</translation>
     </message>
     <message>
         <source>--sheets and --seed need --problems.</source>
@@ -38521,7 +38521,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>%1 的状态</translation>
     </message>
     <message>
-        <source>A server that starts is off until you click Next.</source>
+        <source>A server set to “starts” stays off until you click Next.</source>
         <translation>即将启动的服务器会保持关机，直到你单击“下一步”。</translation>
     </message>
     <message>
@@ -39376,7 +39376,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>练习</translation>
     </message>
     <message>
-        <source>Ten new problems, marked by the simulator</source>
+        <source>Ten new problems, graded by the simulator</source>
         <translation>十道新题，由模拟器批改</translation>
     </message>
     <message>
@@ -39384,7 +39384,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>已看 %1 / %2</translation>
     </message>
     <message>
-        <source>Skills solved (3 in a row): %1 of %2</source>
+        <source>Skills mastered (3 in a row): %1 of %2</source>
         <translation>已掌握技能（连对 3 题）：%1 / %2</translation>
     </message>
 </context>
@@ -40515,7 +40515,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>跳过</translation>
     </message>
     <message>
-        <source>You got %1 of %2 problems right at the first try.</source>
+        <source>You got %1 of %2 problems right on the first try.</source>
         <translation>%2 道题中，你有 %1 道一次答对。</translation>
     </message>
     <message>
@@ -40817,7 +40817,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
 <context>
     <name>zab::QuestionDialog</name>
     <message>
-        <source>The result on the screen answers it</source>
+        <source>The answer is the result on the screen</source>
         <translation>屏幕上的结果就是答案</translation>
     </message>
     <message>
@@ -40829,7 +40829,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>学生会在讲解上方看到这个问题：</translation>
     </message>
     <message>
-        <source>What happens next answers it</source>
+        <source>The answer is what happens next</source>
         <translation>接下来发生的事就是答案</translation>
     </message>
     <message>
@@ -40840,7 +40840,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
 <context>
     <name>zab::QuestionWalk</name>
     <message>
-        <source>This document has your own questions. Next leads from each one to the next.</source>
+        <source>This document contains your questions. Click Next to go through them.</source>
         <translation>这个文档中有你自己的问题。用“下一步”可以逐个讲下去。</translation>
     </message>
 </context>
@@ -41988,7 +41988,7 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
         <translation>%1：连对 %2 / %3</translation>
     </message>
     <message>
-        <source>%1: solved ✓</source>
+        <source>%1: mastered ✓</source>
         <translation>%1：已掌握 ✓</translation>
     </message>
 </context>

@@ -66,7 +66,7 @@ const Syntax<WorksheetWords>& worksheetSyntax() {
                 {"--problems", "SKILLS",
                  QT_TRANSLATE_NOOP(
                      "zab",
-                     "Instead of FILE, draw a problem for each of these skills:\nall, or names with commas, such as election,catching-up"),
+                     "Instead of FILE, generate a problem for each of these skills:\nall, or names separated by commas, such as election,catching-up"),
                  [](auto& o, auto& in) { o.skills = readSkills(in); }},
                 {"--sheets", "N", QT_TRANSLATE_NOOP("zab", "Number of different sheets with problems (default: 1)"),
                  [](auto& o, auto& in) { o.sheets = in.integer(1, kMostSheets); }},
@@ -84,7 +84,8 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
     readWords(worksheetSyntax(), reader, read);
     const bool isPdf = read.out.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive);
     if (!read.skills.empty() && (!read.file.isEmpty() || read.branch || !isPdf))
-        reader.fail(QCoreApplication::translate("zab", "--problems needs no file, and writes only PDF."));
+        reader.fail(
+            QCoreApplication::translate("zab", "--problems cannot be used with a FILE, and --out must end in .pdf."));
     if (read.skills.empty() && (read.sheets || read.seed))
         reader.fail(QCoreApplication::translate("zab", "--sheets and --seed need --problems."));
     if (read.file.isEmpty() && read.skills.empty())

@@ -43,7 +43,7 @@ class ChangesOfRole(Logs):
     def test_a_long_search_beside_a_leader_is_reported(self):
         joins = at(1, "LOOKING") + server("FOLLOWING", 40, "INFO").replace("10:00:", "10:01:")
         stays = at(2, "Follower sid: 2 : info : zk2:2888:3888:participant", myid=3)
-        self.assertRegex(self.summary(LEADS + joins + stays), r"S2 looked for a leader for (about )?40.0 s")
+        self.assertRegex(self.summary(LEADS + joins + stays), r"S2 spent (about )?40.0 s looking for a leader")
 
     def test_a_snap_across_epochs_has_its_own_lesson(self):
         compares = ("Synchronizing with Learner sid: 2 maxCommittedLog=0x500000004 minCommittedLog=0x400000001 "

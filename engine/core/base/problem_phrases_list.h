@@ -14,32 +14,32 @@ ZAB_PHRASE(skillVote, 0, QT_TRANSLATE_NOOP("Engine", "Votes"))
 ZAB_PHRASE(skillSurvival, 0, QT_TRANSLATE_NOOP("Engine", "Surviving writes"))
 ZAB_PHRASE(skillSession, 0, QT_TRANSLATE_NOOP("Engine", "Sessions"))
 ZAB_PHRASE(problemTitle, 2, QT_TRANSLATE_NOOP("Engine", "Your turn: %1 (no. %2)"))
-ZAB_PHRASE(problemAskCrashes, 2, QT_TRANSLATE_NOOP("Engine", "We crash %1. Can writes go on through %2?"))
+ZAB_PHRASE(problemAskCrashes, 2, QT_TRANSLATE_NOOP("Engine", "We crash %1. Can clients still write through %2?"))
 ZAB_PHRASE(problemAskSplit, 2,
-           QT_TRANSLATE_NOOP("Engine", "The network cuts %1 off from the rest. Can writes go on through %2?"))
+           QT_TRANSLATE_NOOP("Engine", "The network cuts %1 off from the rest. Can clients still write through %2?"))
 ZAB_PHRASE(problemAskCrashesAndSplit, 3,
            QT_TRANSLATE_NOOP("Engine",
-                             "We crash %1. The network cuts %2 off from the rest. Can writes go on through %3?"))
+                             "We crash %1. The network cuts %2 off from the rest. Can clients still write through %3?"))
 ZAB_PHRASE(problemHintQuorum, 0,
            QT_TRANSLATE_NOOP("Engine", "How many servers does a quorum need? How many can that server reach?"))
 ZAB_PHRASE(problemGoesOn, 4,
-           QT_TRANSLATE_NOOP("Engine",
-                             "Writes go on. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4."))
+           QT_TRANSLATE_NOOP(
+               "Engine", "Writes continue. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4."))
 ZAB_PHRASE(
     problemStops, 4,
     QT_TRANSLATE_NOOP(
         "Engine",
-        "Writes stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, however many have crashed."))
+        "Writes through %1 stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, even if some have crashed."))
 ZAB_PHRASE(
     problemGoesOnByVotes, 4,
     QT_TRANSLATE_NOOP(
         "Engine",
-        "Writes go on. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count."))
+        "Writes continue. Counting itself, %1 reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don't count."))
 ZAB_PHRASE(
     problemStopsByVotes, 4,
     QT_TRANSLATE_NOOP(
         "Engine",
-        "Writes stop. With itself, %1 reaches %2 of the %3 servers that vote, and a quorum needs %4. Observers do not count."))
+        "Writes through %1 stop. Counting itself, it reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don't count."))
 ZAB_PHRASE(problemBeliefLeaderNeeded, 0, QT_TRANSLATE_NOOP("Engine", "Writes end for good when the leader is lost."))
 ZAB_PHRASE(problemBeliefObserversCount, 0, QT_TRANSLATE_NOOP("Engine", "Observers count toward a quorum."))
 ZAB_PHRASE(problemAskAllStart, 0,
@@ -53,14 +53,14 @@ ZAB_PHRASE(problemHintElection, 0,
 ZAB_PHRASE(problemWinsByZxid, 2,
            QT_TRANSLATE_NOOP(
                "Engine",
-               "%1 leads. Of the servers that run, it has the newest last zxid, %2. The id would only break a tie."))
+               "%1 leads. Of the running servers, it has the newest last zxid, %2. The id would only break a tie."))
 ZAB_PHRASE(problemWinsByEpoch, 4,
            QT_TRANSLATE_NOOP(
                "Engine", "%1 leads, with %2. %3's log is no shorter, but it ends at %4, and the epoch counts first."))
 ZAB_PHRASE(problemWinsTie, 3,
            QT_TRANSLATE_NOOP(
                "Engine",
-               "%1 leads. Of the servers that run, %2 have the newest last zxid, %3. The larger id breaks that tie."))
+               "%1 leads. Of the running servers, %2 have the newest last zxid, %3. The largest id breaks the tie."))
 ZAB_PHRASE(problemTooFew, 3,
            QT_TRANSLATE_NOOP("Engine", "Nobody leads. A quorum needs %1 of the %2 servers, and we started only %3."))
 ZAB_PHRASE(problemBeliefOffLeads, 0, QT_TRANSLATE_NOOP("Engine", "A server that is off can be elected."))
@@ -91,17 +91,18 @@ ZAB_PHRASE(problemVotesById, 2,
                              "%1 votes for %2. The rounds, the epochs and the zxids are equal, so the larger id wins."))
 ZAB_PHRASE(problemBeliefOldRound, 0, QT_TRANSLATE_NOOP("Engine", "A vote from an older round counts."))
 ZAB_PHRASE(problemBeliefIdFirst, 0, QT_TRANSLATE_NOOP("Engine", "Votes are compared by id first."))
-ZAB_PHRASE(
-    problemAskCommit, 0,
-    QT_TRANSLATE_NOOP("Engine",
-                      "Each disk takes its own time. C1 creates /a. Pick the server whose ACK lets the leader commit."))
+ZAB_PHRASE(problemAskCommit, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The disks have different speeds. C1 creates /a. Pick the server whose ACK completes the quorum."))
 ZAB_PHRASE(problemHintCommit, 0,
-           QT_TRANSLATE_NOOP("Engine", "Put the five disks in order, the leader's too. How many of them are a quorum?"))
+           QT_TRANSLATE_NOOP("Engine",
+                             "Sort the five disks by speed, including the leader's. How many of them make a quorum?"))
 ZAB_PHRASE(
     problemThirdAck, 3,
     QT_TRANSLATE_NOOP(
         "Engine",
-        "%1's ACK is the third, after those of %2 and %3, and 3 of 5 are a quorum. The leader's counts once its disk is done."))
+        "%1's ACK is the third, after %2's and %3's, and 3 of 5 are a quorum. Even the leader counts only once its disk is done."))
 ZAB_PHRASE(problemBeliefAllAck, 0, QT_TRANSLATE_NOOP("Engine", "Every server must acknowledge a write."))
 ZAB_PHRASE(problemBeliefLeaderAtOnce, 0,
            QT_TRANSLATE_NOOP("Engine", "The leader counts itself before its disk is done."))
@@ -114,7 +115,7 @@ ZAB_PHRASE(
     problemAskAfterTwoLeaders, 1,
     QT_TRANSLATE_NOOP(
         "Engine",
-        "%1 crashes. The next leader takes over, and crashes too. Under the third, C1 writes. Which zxid does it get?"))
+        "%1 crashes, and so does the next leader. Once a third leader takes over, C1 writes. Which zxid does the write get?"))
 ZAB_PHRASE(
     problemHintZxid, 0,
     QT_TRANSLATE_NOOP("Engine",
@@ -147,7 +148,7 @@ ZAB_PHRASE(problemBeliefCounterFirst, 0, QT_TRANSLATE_NOOP("Engine", "The counte
 ZAB_PHRASE(problemAskKept, 2,
            QT_TRANSLATE_NOOP(
                "Engine",
-               "The leader, %1, and %2 crash, and nothing in flight arrives. Pick the last write that will be kept."))
+               "%1 (the leader) and %2 crash, and nothing in flight arrives. Pick the last write that will be kept."))
 ZAB_PHRASE(problemHintKept, 0,
            QT_TRANSLATE_NOOP(
                "Engine", "Which of the remaining servers wins the election? What does a new leader do with its log?"))
@@ -164,9 +165,11 @@ ZAB_PHRASE(
     problemSnapOfEmpty, 1,
     QT_TRANSLATE_NOOP("Engine",
                       "%1's log is empty, so the leader has no write to continue from, and SNAP sends the whole tree."))
-ZAB_PHRASE(problemTruncates, 3,
-           QT_TRANSLATE_NOOP(
-               "Engine", "The leader's log lacks %1's %2, and has no later epoch. So TRUNC cuts %1's log back to %3."))
+ZAB_PHRASE(
+    problemTruncates, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "The leader's log lacks %1's %2, and has no writes of a later epoch. So TRUNC cuts %1's log back to %3."))
 ZAB_PHRASE(problemBeliefAlwaysTrunc, 0,
            QT_TRANSLATE_NOOP(
                "Engine",
@@ -188,7 +191,7 @@ ZAB_PHRASE(
 ZAB_PHRASE(problemHintRead, 0,
            QT_TRANSLATE_NOOP("Engine",
                              "Which server replies, and what is in its tree? Does anything make this read wait?"))
-ZAB_PHRASE(problemPrice, 1, QT_TRANSLATE_NOOP("Engine", "The price %1"))
+ZAB_PHRASE(problemPrice, 1, QT_TRANSLATE_NOOP("Engine", "A price of %1"))
 ZAB_PHRASE(problemReadsStale, 2,
            QT_TRANSLATE_NOOP(
                "Engine", "C2 gets %1. %2 replies from its own tree, without asking the leader, so the read is stale."))
@@ -223,9 +226,9 @@ ZAB_PHRASE(
     QT_TRANSLATE_NOOP("Engine",
                       "/job stays. C1 moved to another server within its timeout of %1 s, so its session never ended."))
 ZAB_PHRASE(problemBeliefConnection, 0,
-           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode goes with its client's connection."))
+           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode is deleted when the connection closes."))
 ZAB_PHRASE(problemAskWatch, 1,
-           QT_TRANSLATE_NOOP("Engine", "C1 sets /a, and C2 watches or reads it: %1. How often is C2 notified?"))
+           QT_TRANSLATE_NOOP("Engine", "C1 sets /a, and C2 watches or reads it: %1. How many times is C2 notified?"))
 ZAB_PHRASE(problemMoveSet, 0, QT_TRANSLATE_NOOP("Engine", "set"))
 ZAB_PHRASE(problemMoveWatch, 0, QT_TRANSLATE_NOOP("Engine", "watch"))
 ZAB_PHRASE(problemMoveRead, 0, QT_TRANSLATE_NOOP("Engine", "read"))
@@ -257,4 +260,5 @@ ZAB_PHRASE(problemKeepsLock, 1,
            QT_TRANSLATE_NOOP(
                "Engine",
                "%1 still holds the lock, because its znode still has the lowest number. Only that number decides."))
-ZAB_PHRASE(problemBeliefWokenIsNext, 0, QT_TRANSLATE_NOOP("Engine", "A client that wakes up is next."))
+ZAB_PHRASE(problemBeliefWokenIsNext, 0,
+           QT_TRANSLATE_NOOP("Engine", "A client that wakes up is next, with no need to recheck."))

@@ -2,7 +2,8 @@
 // The part of phrases_list.h that ZabLab adds to the output of zkCli commands (engine/script/zkcli).
 ZAB_PHRASE(zkCliRunsAs, 1,
            QT_TRANSLATE_NOOP("Engine", "zkCli commands now run as %1. To switch, click another client."))
-ZAB_PHRASE(zkCliSamePrompt, 2, QT_TRANSLATE_NOOP("Engine", "This prompt fits %1 too. The command runs as %2."))
+ZAB_PHRASE(zkCliSamePrompt, 2,
+           QT_TRANSLATE_NOOP("Engine", "This prompt could also belong to %1. The command runs as %2."))
 ZAB_PHRASE(zkCliOtherClient, 1, QT_TRANSLATE_NOOP("Engine", "%1 prints:"))
 ZAB_PHRASE(zkCliNoSession, 1,
            QT_TRANSLATE_NOOP("Engine", "%1 can no longer send requests. Enter 'connect' to open a new session."))

@@ -23,15 +23,16 @@ QString badEntrySentence(const SituationProblem& problem) {
         case UnreadableApplied:
             return SituationText::tr("%1's last applied write must be one zxid, such as 9 or 2.9.").arg(server);
         case EpochsOutOfOrder:
-            return SituationText::tr("%1 takes one zxid, or the last one of each epoch in order, such as 5.2 6.2.")
+            return SituationText::tr("For %1, type one zxid, or the last zxid of each epoch in order, such as 5.2 6.2.")
                 .arg(server);
         case EpochTooLarge: return SituationText::tr("%1's epoch can be at most %2.").arg(server, count);
         case TooManyOnDisk: return SituationText::tr("%1's disk can begin with at most %2 writes.").arg(server, count);
         case TooManyOfLeader:
-            return SituationText::tr("%1's counter can be at most %2, because each write of a leader is really made.")
+            return SituationText::tr(
+                       "%1's counter can be at most %2, because ZabLab has to simulate each of the leader's writes.")
                 .arg(server, count);
         case TooManyUnapplied:
-            return SituationText::tr("%1's last applied write can be at most %2 behind the leader's last zxid.")
+            return SituationText::tr("%1's last applied write can be at most %2 writes behind the leader's last zxid.")
                 .arg(server, count);
         case TooManyBeforeFirst:
             return SituationText::tr("%1 can have at most %2 writes of its epoch while it has applied none of them.")
@@ -44,7 +45,7 @@ QString badEntrySentence(const SituationProblem& problem) {
             return SituationText::tr("%1 cannot lead here, because %2 already does.")
                 .arg(server, rowName(problem.other));
         case AppliedWhileStopped:
-            return SituationText::tr("%1 is not running, so it has only its disk, and nothing is applied.").arg(server);
+            return SituationText::tr("%1 is not running, so it has applied nothing. Leave Applied blank.").arg(server);
         default: return {};
     }
 }
@@ -65,18 +66,16 @@ QString problemSentence(const SituationProblem& problem, int voters, bool showsO
         case LeaderWithoutQuorum:
             return SituationText::tr("%1 cannot keep leading with only %2 running.").arg(server, share);
         case AheadOfLeader:
-            return SituationText::tr("%1 cannot follow with %2, because its leader, %3, has only %4.")
+            return SituationText::tr("%1 cannot be a follower with zxid %2, because its leader, %3, is only at %4.")
                 .arg(server, zxid, other, otherZxid);
         case HistoriesDiffer:
-            return SituationText::tr(
-                       "%1 cannot go on after %2 while %3 goes on after %4, because later epochs build on "
-                       "one history.")
-                .arg(server, zxid, other, otherZxid);
+            return SituationText::
+                tr("%1 cannot leave an epoch at %2 if %3 leaves it at %4, because later epochs build on the same history.")
+                    .arg(server, zxid, other, otherZxid);
         case NotSynchronized:
-            return SituationText::tr(
-                       "%1 cannot follow with %2, because a newer epoch began at %3, and each follower "
-                       "got that history when it joined.")
-                .arg(server, zxid, otherZxid);
+            return SituationText::
+                tr("%1 cannot be a follower with zxid %2, because a newer epoch began after %3, and each follower got that history when it joined.")
+                    .arg(server, zxid, otherZxid);
         case EpochWithoutQuorum:
             return SituationText::tr("%1 cannot be in epoch %2, because no quorum has the history that it began with.")
                 .arg(server)
@@ -89,7 +88,7 @@ QString problemSentence(const SituationProblem& problem, int voters, bool showsO
                 .arg(server, zxid, otherZxid);
         case AppliedBeforeEpoch:
             return SituationText::tr(
-                       "%1 cannot have stopped at %2, because it applied its log up to %3 when it joined.")
+                       "%1's last applied write cannot be %2, because it applied its log up to %3 when it joined.")
                 .arg(server, zxid, otherZxid);
         case AppliesAtOnce:
             return SituationText::tr("%1 must have applied %2, because it waits for no COMMIT.").arg(server, zxid);
@@ -115,9 +114,9 @@ QString notationSentence(const QString& typed, Zxid shown) {
     if (plain == zxid || shown.counter() == 0) return {};
     if (plain.startsWith(QLatin1String("0x"), Qt::CaseInsensitive))
         return SituationText::tr(
-                   "Your %1 is %2 here: the epoch is in the high 32 bits, and the counter in the low ones.")
+                   "ZabLab shows your %1 as %2: the epoch is in the high 32 bits, and the counter in the low 32.")
             .arg(plain, zxid);
-    return SituationText::tr("Your %1 is %2 here: write %3 of epoch %4.")
+    return SituationText::tr("ZabLab shows your %1 as %2: epoch %4, counter %3.")
         .arg(plain, zxid, QString::number(shown.counter()), QString::number(shown.epoch()));
 }
 
@@ -126,13 +125,14 @@ QString epochChoiceSentence(const StartingState& state) {
         return one.last() > state.server(state.leader).last();
     };
     if (state.leader && std::ranges::any_of(state.servers, isAhead))
-        return SituationText::tr("A stopped server has more than the leader, so %1 has just begun epoch %2.")
-            .arg(rowName(state.leader))
-            .arg(state.epoch);
+        return SituationText::
+            tr("A stopped server has writes that the leader lacks, so ZabLab assumes that %1 has just begun epoch %2.")
+                .arg(rowName(state.leader))
+                .arg(state.epoch);
     for (const ServerId id : state.ids()) {
         const StartingState::Server& server = state.server(id);
         if (!state.isInHistory(id) && server.epoch > server.last().epoch())
-            return SituationText::tr("%1 has joined epoch %2, because that epoch needed a quorum.")
+            return SituationText::tr("ZabLab assumes that %1 joined epoch %2, because that epoch needed a quorum.")
                 .arg(rowName(id))
                 .arg(server.epoch);
     }

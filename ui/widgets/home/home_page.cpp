@@ -34,7 +34,7 @@ bool isSandbox(const BranchInfo& branch) {
 
 QString solvedText(const std::vector<Skill>& skills) {
     const auto solved = std::ranges::count_if(skills, [](Skill one) { return StudyRecord::levelOf(one).isSolved(); });
-    const QString text = HomePage::tr("Skills solved (3 in a row): %1 of %2").arg(solved).arg(skills.size());
+    const QString text = HomePage::tr("Skills mastered (3 in a row): %1 of %2").arg(solved).arg(skills.size());
     return solved == std::ssize(skills) ? text + QStringLiteral(" ✓") : text;
 }
 
@@ -256,7 +256,7 @@ void HomePage::refresh() {
     const bool hasPracticed =
         std::ranges::any_of(allSkills(), [](Skill one) { return StudyRecord::levelOf(one).answerNumber > 0; });
     m_practice->setTexts(tr("Practice"),
-                         hasPracticed ? solvedText(allSkills()) : tr("Ten new problems, marked by the simulator"));
+                         hasPracticed ? solvedText(allSkills()) : tr("Ten new problems, graded by the simulator"));
     m_guide->setTexts(tr("Study guide"), tr("Check your notes and interview answers against a simulation"));
     m_open->setTexts(tr("Open a file"), tr("A lecture, server logs, or a zoo.cfg"));
     m_recent->setText(tr("Recent files"));

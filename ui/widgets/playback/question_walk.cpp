@@ -241,7 +241,7 @@ void QuestionWalk::greetOpenedLecture() {
     }
     QAction& start = m_shell.actions.action("lecture.start");
     m_shell.messages.post({"lecture",
-                           tr("This document has your own questions. Next leads from each one to the next."),
+                           tr("This document contains your questions. Click Next to go through them."),
                            UserMessage::Level::Hint,
                            UserMessage::Until::NextRequest,
                            {{start.text(), [&start] { start.trigger(); }}}});

@@ -47,8 +47,8 @@ void Practice::addActions() {
                  .menu = {"problems", 0}},
                 [this] { beginRound(); });
     actions.add({.id = "problem.here",
-                 .label = QT_TRANSLATE_NOOP("Shell", "A problem on this lesson"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Asks a new question with other numbers, and then goes on"),
+                 .label = QT_TRANSLATE_NOOP("Shell", "Practice this lesson"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Asks a new question with different numbers, and then continues"),
                  .menu = {"problems", 1},
                  .isEnabled = [this] { return exerciseOfLesson().has_value(); }},
                 [this] {
@@ -126,7 +126,7 @@ void Practice::endRound() {
     m_shell.actions.action("home").trigger();
     m_shell.messages.post(
         {"practice",
-         tr("You got %1 of %2 problems right at the first try.").arg(m_rightInRound).arg(kProblemsInRound),
+         tr("You got %1 of %2 problems right on the first try.").arg(m_rightInRound).arg(kProblemsInRound),
          UserMessage::Level::Hint,
          UserMessage::Until::NextRun,
          {{tr("Challenge: %1").arg(lessonText(challenge.script->title)),

@@ -182,7 +182,7 @@ void StudyMap::showRecord() {
         const QString streak =
             tr("%1: %2 of %3 in a row").arg(skillName(skill)).arg(level.streak).arg(StudyRecord::kStreakToSolve);
         findChild<QPushButton*>(skillButtonName(skill))
-            ->setText(level.isSolved() ? tr("%1: solved ✓").arg(skillName(skill)) : streak);
+            ->setText(level.isSolved() ? tr("%1: mastered ✓").arg(skillName(skill)) : streak);
     }
     const int missedClaims = StudyRecord::countClaims(Wrong);
     const QString claims = inWords(StudyRecord::countClaims(Right), missedClaims, StudyRecord::countClaims(NotAsked));

@@ -15,12 +15,12 @@ namespace zab {
 QuestionDialog::QuestionDialog(const QString& question, bool offersResult, QWidget* parent)
     : QDialog(parent),
       m_question(new QLineEdit(question)),
-      m_aboutResult(new QRadioButton(tr("The result on the screen answers it"))) {
+      m_aboutResult(new QRadioButton(tr("The answer is the result on the screen"))) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Your question"));
     auto* label = new QLabel(tr("The class reads this question above the caption:"));
     label->setBuddy(m_question);
-    auto* aboutNext = new QRadioButton(tr("What happens next answers it"));
+    auto* aboutNext = new QRadioButton(tr("The answer is what happens next"));
     aboutNext->setChecked(true);
     auto* problem = new QLabel(tr("A question can have up to %1 characters.").arg(kLongestOwnText));
     problem->setObjectName(QStringLiteral("problem"));

@@ -72,7 +72,7 @@ void EnsembleTable::addRow(ServerId server) {
     row.applied->setToolTip(tr("The last write that this server knows to be committed, and has in its tree"));
     row.state->setObjectName(QStringLiteral("state%1").arg(server.value));
     row.state->setAccessibleName(tr("%1's state").arg(name));
-    row.state->setToolTip(tr("A server that starts is off until you click Next."));
+    row.state->setToolTip(tr("A server set to “starts” stays off until you click Next."));
     row.state->addItems({tr("leads"), tr("follows"), tr("starts"), tr("off")});
     row.state->setFocusPolicy(Qt::StrongFocus);
     row.state->installEventFilter(this);

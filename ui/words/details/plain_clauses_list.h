@@ -7,11 +7,13 @@ ZAB_PLAIN(SyncedAtLeader,
                             "%1's sync returned from %2, which was the leader and so asked no other server."))
 ZAB_PLAIN(Stale,
           QT_TRANSLATE_NOOP("Verdict", "%1's reply was out of date, because its own tree lacked the latest write."))
-ZAB_PLAIN(NoParent, QT_TRANSLATE_NOOP("Verdict", "%1 was refused, because the parent of %2 did not exist."))
+ZAB_PLAIN(NoParent, QT_TRANSLATE_NOOP("Verdict", "%1's request was rejected, because the parent of %2 did not exist."))
 ZAB_PLAIN(NoZnode, QT_TRANSLATE_NOOP("Verdict", "%1 was told that %2 did not exist on %3."))
 ZAB_PLAIN(ZnodeExists, QT_TRANSLATE_NOOP("Verdict", "%1 was refused, because %2 already existed."))
-ZAB_PLAIN(HasChildren, QT_TRANSLATE_NOOP("Verdict", "%1 was refused, because there were still znodes below %2."))
-ZAB_PLAIN(EphemeralParent, QT_TRANSLATE_NOOP("Verdict", "%1 was refused, because the parent of %2 is ephemeral."))
+ZAB_PLAIN(HasChildren,
+          QT_TRANSLATE_NOOP("Verdict", "%1's request was rejected, because there were still znodes below %2."))
+ZAB_PLAIN(EphemeralParent,
+          QT_TRANSLATE_NOOP("Verdict", "%1's request was rejected, because the parent of %2 is ephemeral."))
 ZAB_PLAIN(Rejected, QT_TRANSLATE_NOOP("Verdict", "%1's request was rejected."))
 ZAB_PLAIN(NeverSent, QT_TRANSLATE_NOOP("Verdict", "%1 had no connection, so its request was never sent."))
 ZAB_PLAIN(NoReply, QT_TRANSLATE_NOOP("Verdict", "%1 lost its connection before a reply arrived."))
@@ -39,17 +41,17 @@ ZAB_PLAIN(LacksAcks,
 ZAB_PLAIN(KeepsQuorum, QT_TRANSLATE_NOOP("Verdict", "%1 still has a quorum, and remains the leader."))
 ZAB_PLAIN(TooFewRun,
           QT_TRANSLATE_NOOP("Verdict",
-                            "No leader can be elected, because too few servers are working (%1 here, %2 needed)."))
+                            "No leader can be elected, because too few servers are working (only %1, with %2 needed)."))
 ZAB_PLAIN(TooFewLinked,
           QT_TRANSLATE_NOOP(
               "Verdict",
               "No leader can be elected, because too few servers can reach each other (at most %1, %2 needed)."))
 ZAB_PLAIN(SteppedDown, QT_TRANSLATE_NOOP("Verdict", "%1 stepped down as the leader, because it had lost its quorum."))
-ZAB_PLAIN(LeadsTooFew, QT_TRANSLATE_NOOP("Verdict", "%1 lacks a quorum, so it can finish no new write for now."))
+ZAB_PLAIN(LeadsTooFew, QT_TRANSLATE_NOOP("Verdict", "%1 lacks a quorum, so it cannot finish any new writes for now."))
 ZAB_PLAIN(InTouchWithOnly,
           QT_TRANSLATE_NOOP("Verdict", "%2 can reach no server but %1 (votes: %3 possible, %4 needed)."))
 ZAB_PLAIN(InTouchWithNobody, QT_TRANSLATE_NOOP("Verdict", "%1 can reach no other server, and a leader needs %2 votes."))
-ZAB_PLAIN(StoppedSafely, QT_TRANSLATE_NOOP("Verdict", "Writes stopped for %1, and none that had succeeded was lost."))
+ZAB_PLAIN(StoppedSafely, QT_TRANSLATE_NOOP("Verdict", "Writes stopped for %1, but no successful write was lost."))
 ZAB_PLAIN(Rejoined, QT_TRANSLATE_NOOP("Verdict", "%1 joined the leader, %2."))
 ZAB_PLAIN(RejoinedByDiff, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got the missing writes."))
 ZAB_PLAIN(RejoinedBySnap, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got a copy of all its znodes."))
@@ -97,7 +99,8 @@ ZAB_PLAIN(WhyNotCommitted, QT_TRANSLATE_NOOP("Verdict", "Why isn't this write co
 ZAB_PLAIN(WhyLost, QT_TRANSLATE_NOOP("Verdict", "Why was this write lost?"))
 ZAB_PLAIN(WhyBehind, QT_TRANSLATE_NOOP("Verdict", "Why does %1's tree lack a write?"))
 ZAB_PLAIN(BecauseLargerId, QT_TRANSLATE_NOOP("Verdict", "%2, winning a tie with %1 by its higher number."))
-ZAB_PLAIN(NoServer, QT_TRANSLATE_NOOP("Verdict", "%1 cannot connect: it reaches no server that can serve it."))
+ZAB_PLAIN(NoServer,
+          QT_TRANSLATE_NOOP("Verdict", "%1 cannot connect, because no server within its reach is serving clients."))
 ZAB_PLAIN(CannotExpire,
           QT_TRANSLATE_NOOP("Verdict", "Ending %1's session is a write, so it has to wait until writes are possible."))
 ZAB_PLAIN(Succeeded, QT_TRANSLATE_NOOP("Verdict", "%1's request succeeded."))

@@ -93,9 +93,10 @@ std::vector<SummaryLine> longestAbsences(const Incident& incident) {
     std::vector<SummaryLine> findings;
     for (const Absence& one : std::span(all).first(std::min(all.size(), kMostTold))) {
         const QString sentence =
-            one.isFirstSearch ? QCoreApplication::translate(
-                                    "Incident", "%1 looked for a leader for %2, until %3, although there was one.")
-                              : QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.");
+            one.isFirstSearch
+                ? QCoreApplication::translate(
+                      "Incident", "%1 spent %2 looking for a leader, until %3, although one already existed.")
+                : QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.");
         const QString text =
             sentence.arg(serversText(incident, {one.server}), roughSpanText(one.to - one.from, one.isLowerBound),
                          momentText(incident, one.to));

@@ -141,7 +141,7 @@ private:
         const auto [epoch, counter] = lastOf(leader());
         if (m_question.contains("hexadecimal"))
             return {QStringLiteral("0x%1%2").arg(epoch, 0, 16).arg(counter + 1, 8, 16, QLatin1Char('0'))};
-        const int leaders = (m_question.startsWith(leader()) ? 1 : 0) + (m_question.contains("crashes too") ? 1 : 0);
+        const int leaders = (m_question.startsWith(leader()) ? 1 : 0) + (m_question.contains("and so does") ? 1 : 0);
         return {wordOf({epoch + leaders, leaders > 0 ? 1 : counter + 1}),
                 {{"the counter goes on in a new epoch", wordOf({epoch + leaders, counter + 1})}}};
     }
@@ -159,7 +159,7 @@ private:
     /// A server replies from its own tree. A sync makes only its own client wait for the leader's writes.
     Solution read() const {
         const auto priceOn = [this](const QString& server) {
-            return "The price " + firstIn(onCard(server), R"(\b(\d0)\b)");
+            return "A price of " + firstIn(onCard(server), R"(\b(\d0)\b)");
         };
         const QString fresh = priceOn(leader());
         return {m_question.contains("C2 sends") ? fresh : priceOn(firstIn(m_question, R"(S\d)")),

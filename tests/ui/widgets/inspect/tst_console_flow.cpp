@@ -288,7 +288,7 @@ private slots:
         expect("C2> create -e /job\nNode already exists: /job");
         shell().bench.lens.select(Selection::ofClient(ClientId{1}));
         enter("[zk: localhost:2181(CONNECTED) 1] delete /job");
-        expect("This prompt fits C2 too. The command runs as C1.");
+        expect("This prompt could also belong to C2. The command runs as C1.");
     }
     void theHintForReconfigWorks() {
         enter("reconfig -remove 5");

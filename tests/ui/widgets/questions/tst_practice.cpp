@@ -120,9 +120,9 @@ private slots:
             walk();
         }
         trigger("home");
-        QCOMPARE(homeLine("practice"), "Skills solved (3 in a row): 1 of 11");
+        QCOMPARE(homeLine("practice"), "Skills mastered (3 in a row): 1 of 11");
         trigger("study.progress");
-        QCOMPARE(button("skill-catching-up")->text(), "Catching up: solved ✓");
+        QCOMPARE(button("skill-catching-up")->text(), "Catching up: mastered ✓");
         const QByteArray file = StudyRecord::toFile();
         QVERIFY(!file.contains("\"right\""));  // A problem's question is never asked again, so it is not stored.
         StudyRecord::erase();
@@ -139,7 +139,7 @@ private slots:
         for (; !state().isHome && problems.size() < 20; walk()) problems << lesson();
         QCOMPARE(problems.size(), 10);
         QVERIFY(problems.first().contains("session"));
-        QCOMPARE(message("practice"), "You got 10 of 10 problems right at the first try.");
+        QCOMPARE(message("practice"), "You got 10 of 10 problems right on the first try.");
         shell().messages.find("practice")->offers.front().run();
         rest();
         QVERIFY(progress().attempt.has_value());

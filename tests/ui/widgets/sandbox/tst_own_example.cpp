@@ -35,10 +35,10 @@ private slots:
 
     void theServersWithEightSwitchToS3() {
         typeColumn("last", {"9", "9", "9", "8", "8"});
-        QCOMPARE(problem(), "S1 cannot follow with 9, because its leader, S5, has only 8.");
+        QCOMPARE(problem(), "S1 cannot be a follower with zxid 9, because its leader, S5, is only at 8.");
         QVERIFY(!button("use")->isEnabled());
         chooseState(2, State::Leads);
-        QVERIFY2(caption().startsWith("Your 9 is 1.9 here"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("ZabLab shows your 9 as 1.9"), qPrintable(caption()));
         create(1);
         QCOMPARE(lastZxids(), "1.9 1.9 1.9 1.8 1.8");
         QVERIFY(shell().isShown("logs"));
