@@ -84,6 +84,18 @@ private slots:
         QVERIFY(hasStar());
     }
 
+    void aBookmarkAloneIsUnsavedWork() {
+        const QTemporaryDir folder;
+        giveALecture();
+        press(Qt::Key_M);  // The first bookmark also pins its branch, which is a change of its own.
+        m_window->documents().save(folder.filePath("monday.lab"));
+        QTRY_VERIFY(!hasStar());
+        press(Qt::Key_Right);
+        QVERIFY(!hasStar());
+        press(Qt::Key_M);
+        QVERIFY(hasStar());
+    }
+
     void nothingIsLostWithoutAQuestion() {
         giveALecture();
         QVERIFY(!m_window->close());

@@ -98,6 +98,18 @@ private slots:
         QVERIFY(badgeText(*badge(), MyIds()).contains("S5"));
     }
 
+    void aFollowerReturns() {
+        for (const char* line : {"crash S2", "C1 create /a", "run 1s", "start S2"}) give(line);
+        QString told;
+        for (int steps = 0; steps < 30 && !now().view->servers.at(1).serving; ++steps) {
+            m_engine->ask(StepForwardBy{StepSize::Normal});
+            told += caption(StepSize::Normal) + '\n';
+        }
+        for (const char* sentence : {"S2 heard from a quorum that S5 is already the leader",
+                                     "S5 sent the missing writes to S2 (DIFF)", "S2 caught up with S5"})
+            QVERIFY2(told.contains(sentence), qPrintable(told));
+    }
+
     void aQuestionHidesTheBadgeAndKeepsItsRow() {
         QVERIFY(!badge());  // a healthy ensemble has none
         give("crash S1");
