@@ -25684,7 +25684,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Go to the related waiting client</source>
-        <translation>在典型应用中显示所选对象</translation>
+        <translation>转到相关的等待客户端</translation>
     </message>
     <message>
         <source>Goes to the waiting client associated with the selected packet, ACK, session, or znode</source>
