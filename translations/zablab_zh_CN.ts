@@ -3473,6 +3473,10 @@
         <translation>%1、%2 和 %3</translation>
     </message>
     <message>
+        <source>%1, %2, %3, and %4</source>
+        <translation>%1、%2、%3 和 %4</translation>
+    </message>
+    <message>
         <source>%1, %2, %3</source>
         <translation>%1、%2、%3</translation>
     </message>

@@ -5,6 +5,7 @@
 
 ZAB_PHRASE(quizTwo, 2, QT_TRANSLATE_NOOP("Engine", "%1 and %2"))
 ZAB_PHRASE(quizThree, 3, QT_TRANSLATE_NOOP("Engine", "%1, %2, and %3"))
+ZAB_PHRASE(quizFour, 4, QT_TRANSLATE_NOOP("Engine", "%1, %2, %3, and %4"))
 ZAB_PHRASE(quizChain, 3, QT_TRANSLATE_NOOP("Engine", "%1, %2, %3"))
 ZAB_PHRASE(quizYes, 0, QT_TRANSLATE_NOOP("Engine", "Yes"))
 ZAB_PHRASE(quizNo, 0, QT_TRANSLATE_NOOP("Engine", "No"))

@@ -215,10 +215,13 @@ std::string namesOf(const Servers& servers) {
 Phrase listOf(const Servers& servers) {
     Phrase list = servers.front();
     std::size_t done = 1;
-    for (; servers.size() - done > 2; done += 2) list = say::quizChain(list, servers[done], servers[done + 1]);
-    if (done == servers.size()) return list;
-    return done + 1 == servers.size() ? say::quizTwo(list, servers.back())
-                                      : say::quizThree(list, servers[done], servers.back());
+    for (; servers.size() - done > 3; done += 2) list = say::quizChain(list, servers[done], servers[done + 1]);
+    switch (servers.size() - done) {
+        case 0: return list;
+        case 1: return say::quizTwo(list, servers.back());
+        case 2: return say::quizThree(list, servers[done], servers.back());
+        default: return say::quizFour(list, servers[done], servers[done + 1], servers.back());
+    }
 }
 
 std::string secondsOf(SimTime time) { return decimalText(time.us, sec(1).us); }

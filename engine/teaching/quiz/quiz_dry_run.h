@@ -118,7 +118,7 @@ std::string lineOf(const Words&... words) {
     return line;
 }
 std::string namesOf(const Servers& servers);  ///< for a line: "S1 S2 S3"
-Phrase listOf(const Servers& servers);        ///< for a sentence: "S1, S2 and S3"; at least one
+Phrase listOf(const Servers& servers);        ///< for a sentence: "S1, S2, and S3"; at least one
 std::string secondsOf(SimTime time);          ///< "10", "1.5"
 
 // There is one function for each QuizKind. It returns nothing if the kind does not fit the current state.

@@ -26,6 +26,8 @@ private slots:
         row("stale", kServing + "C2 connect S1\nC1 create /a \"10\"\nrun 1s\ncut S1\nC1 set /a \"20\"\nrun 50ms\n",
             "The value \"10\" | S1 serves reads from its own tree");
         row("nothing runs", "servers 15\n", "We start S1, S2, S3");
+        row("a list of four", "servers 7\n", "We start S1, S2, S3, and S4");
+        row("a list of six", "servers 11\n", "We start S1, S2, S3, S4, S5, and S6");
         row("alone", "servers 1\nstart S1\nrun 1s\n", "C1 connects to S1. C1 creates ephemeral znode /new and");
     }
     void aKnownMomentGetsItsQuestion() {
