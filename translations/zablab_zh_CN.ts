@@ -9229,11 +9229,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%4 had no working leader for %1, until %3.</source>
-        <translation>%4 没有可用的 leader，持续%1，到 %3 为止。</translation>
+        <translation>%4 没有可用的 leader，持续 %1，到 %3 为止。</translation>
     </message>
     <message>
         <source>%4 had no working leader for %1, from %2 to %3.</source>
-        <translation>%4 没有可用的 leader，持续%1，从 %2 到 %3。</translation>
+        <translation>%4 没有可用的 leader，持续 %1，从 %2 到 %3。</translation>
     </message>
     <message>
         <source>It is unknown whether the other servers had one.</source>
@@ -11105,7 +11105,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%4 had no working leader for %1 between %2 and %3. The logs do not show how long.</source>
-        <translation>%2 到 %3 之间，%4 曾没有可用的 leader，持续%1。从日志看不出确切时长。</translation>
+        <translation>%2 到 %3 之间，%4 曾没有可用的 leader，持续 %1。从日志看不出确切时长。</translation>
     </message>
     <message>
         <source>The cited lines name its address: %1.</source>

@@ -92,14 +92,14 @@ std::vector<SummaryLine> longestAbsences(const Incident& incident) {
     std::ranges::stable_sort(all, std::greater(), [](const Absence& one) { return one.to - one.from; });
     std::vector<SummaryLine> findings;
     for (const Absence& one : std::span(all).first(std::min(all.size(), kMostTold))) {
-        const QString sentence =
+        const char* sentence =
             one.isFirstSearch
-                ? QCoreApplication::translate(
-                      "Incident", "%1 spent %2 looking for a leader, until %3, although one already existed.")
-                : QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.");
+                ? QT_TRANSLATE_NOOP("Incident",
+                                    "%1 spent %2 looking for a leader, until %3, although one already existed.")
+                : QT_TRANSLATE_NOOP("Incident", "%1 served no clients for %2, until %3.");
         const QString text =
-            sentence.arg(serversText(incident, {one.server}), roughSpanText(one.to - one.from, one.isLowerBound),
-                         momentText(incident, one.to));
+            filledText(sentence, {serversText(incident, {one.server}),
+                                  roughSpanText(one.to - one.from, one.isLowerBound), momentText(incident, one.to)});
         findings.push_back({text, one.evidence, one.from});
     }
     if (all.size() > kMostTold)

@@ -165,10 +165,10 @@ SummarySection eventSection(const Incident& incident, const std::vector<Incident
         if (server.isObserver) observers.push_back(server.id);
     const std::vector<const IncidentEvent*> told = worthTelling(incidentEvents, causes);
     if (const auto one = std::ranges::find(incident.servers, true, &ServerHistory::isObserver); !observers.empty()) {
-        const QString text =
-            QCoreApplication::translate("Incident", "Observers, which do not vote or count toward a quorum: %1.");
+        const char* sentence =
+            QT_TRANSLATE_NOOP("Incident", "Observers, which do not vote or count toward a quorum: %1.");
         const auto role = std::ranges::find(one->intervals, Role::Observing, &Interval::role);
-        section.findings.push_back({text.arg(serversText(incident, observers)),
+        section.findings.push_back({filledText(sentence, {serversText(incident, observers)}),
                                     role == one->intervals.end() ? Evidence{Certainty::Inferred} : role->evidence,
                                     {},
                                     "scenarios/observer"});

@@ -100,10 +100,10 @@ void addSlowStart(const Incident& incident, const std::vector<IncidentEvent>& in
         if (one.what == IncidentEventKind::Established && one.number >= (slowest ? slowest->number : 5000))
             slowest = &one;
     if (!slowest) return;
-    const QString text = QCoreApplication::translate(
+    const char* sentence = QT_TRANSLATE_NOOP(
         "Incident",
         "It is not clear why %1 needed %2 from its election until it served. A slow disk, a large snapshot, or a late follower can cause this.");
-    findings.push_back({text.arg(serversText(incident, slowest->servers), spanText(slowest->number)),
+    findings.push_back({filledText(sentence, {serversText(incident, slowest->servers), spanText(slowest->number)}),
                         {Certainty::Unknown, slowest->evidence.lines},
                         slowest->at});
 }

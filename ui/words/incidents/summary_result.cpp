@@ -61,13 +61,12 @@ SummaryLine outageFinding(const Incident& incident, const LeaderlessPeriod& outa
         text = paragraphText(
             {text, QCoreApplication::translate("Incident", "It is unknown whether the other servers had one.")});
     if (outage.before != kNoServer && outage.before == outage.after && !outage.isUpperBound) {
-        text = paragraphText(
-            {text,
-             QCoreApplication::translate("Incident", "%1 was reelected.").arg(serversText(incident, {outage.after}))});
+        text = paragraphText({text, filledText(QT_TRANSLATE_NOOP("Incident", "%1 was reelected."),
+                                               {serversText(incident, {outage.after})})});
     } else if (outage.before != kNoServer && outage.after != kNoServer && outage.before != outage.after) {
         text = paragraphText(
-            {text, QCoreApplication::translate("Incident", "%1 led before, and %2 after.")
-                       .arg(serversText(incident, {outage.before}), serversText(incident, {outage.after}))});
+            {text, filledText(QT_TRANSLATE_NOOP("Incident", "%1 led before, and %2 after."),
+                              {serversText(incident, {outage.before}), serversText(incident, {outage.after})})});
     }
     Evidence evidence = bothOf(outage.begin, outage.end);
     if (outage.begin.certainty != Certainty::Unknown)
@@ -89,12 +88,12 @@ SummaryLine noOutageFinding(const Incident& incident) {
             QCoreApplication::translate("Incident", "The input does not tell how long there was a leader, or none."),
             {}};
     const WallTime from = served->established.value_or(0);
-    return {
-        QCoreApplication::translate("Incident", "The logs show no time without a leader after %2, when %1 was leading.")
-            .arg(serversText(incident, {served->leader}), momentText(incident, from)),
-        {Certainty::Inferred, served->establishedEvidence.lines},
-        from,
-        "lessons/01-first-election"};
+    return {filledText(
+                QT_TRANSLATE_NOOP("Incident", "The logs show no time without a leader after %2, when %1 was leading."),
+                {serversText(incident, {served->leader}), momentText(incident, from)}),
+            {Certainty::Inferred, served->establishedEvidence.lines},
+            from,
+            "lessons/01-first-election"};
 }
 
 void addOutages(const Incident& incident, std::vector<SummaryLine>& findings) {
@@ -174,9 +173,9 @@ SummaryLine droppedFinding(const Incident& incident, const NeverCommitted& dropp
     QString text = filledText(
         sentence, {serversText(incident, {dropped.server}), hexText(dropped.from.value), hexText(dropped.to.value)});
     if (dropped.stillOnDisk.value_or(false)) {
-        text =
-            paragraphText({text, QCoreApplication::translate("Incident", "A copy remains in the transaction log of %1.")
-                                     .arg(serversText(incident, {dropped.server}))});
+        text = paragraphText(
+            {text, filledText(QT_TRANSLATE_NOOP("Incident", "A copy remains in the transaction log of %1."),
+                              {serversText(incident, {dropped.server})})});
     }
     return {text, dropped.evidence, dropped.droppedAt, "lessons/09-no-answer"};
 }

@@ -8,6 +8,13 @@
 #include <algorithm>
 
 namespace zab::real {
+namespace {
+
+bool isHanAt(const QString& text, qsizetype place) {
+    return place >= 0 && place < text.size() && text[place].script() == QChar::Script_Han;
+}
+
+}  // namespace
 
 QString spanText(std::int64_t ms) {
     if (ms < 1000) return QCoreApplication::translate("Incident", "%1 ms").arg(std::max<std::int64_t>(ms, 0));
@@ -76,8 +83,15 @@ QString filledText(const char* text, const QStringList& values, int count) {
     QString filled;
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         const bool isPlace = pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1].isDigit();
-        if (isPlace) filled += values.value(pattern[++i].digitValue() - 1);
-        else filled += pattern[i];
+        if (!isPlace) {
+            filled += pattern[i];
+            continue;
+        }
+        const QString value = values.value(pattern[++i].digitValue() - 1);
+        // A Chinese pattern sets a name or a number off with spaces, which a Chinese value must not get.
+        if (filled.endsWith(u' ') && isHanAt(filled, filled.size() - 2) && isHanAt(value, 0)) filled.chop(1);
+        filled += value;
+        if (isHanAt(value, value.size() - 1) && isHanAt(pattern, i + 2) && pattern[i + 1] == u' ') ++i;
     }
     if (pattern.startsWith(u'%') && filled.startsWith(u"the ")) filled[0] = u'T';
     return filled;

@@ -140,6 +140,17 @@ private slots:
         QCOMPARE(causeOf(incident), "The server could not resolve a host name.");
         QVERIFY(!said(incident).contains("left out"));
     }
+
+    void aChineseSentenceHasSpacesOnlyAroundLatinNames() {
+        const std::string line =
+            "] - WARN  [main:o.a.z.s.q.QuorumPeer@1] - Failed to resolve address: zk2\n"
+            "java.net.UnknownHostException: zk2\n";
+        QTranslator chinese;
+        QVERIFY(chinese.load(":/i18n/zablab_zh_CN.qm") && QCoreApplication::installTranslator(&chinese));
+        QCOMPARE(causeOf(pasted("2026-12-18 09:00:00,000 [myid:" + line)), "该服务器无法解析某个主机名。");
+        QCOMPARE(causeOf(pasted("2026-12-18 09:00:00,000 [myid:1" + line)), "S1 无法解析某个主机名。");
+        QVERIFY(said(recorded("../incidents/leader-paused/logs/zk3.log")).contains("持续 633 ms 到"));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestPartitions)
