@@ -2,6 +2,7 @@
 // Moments of real runs, for the tests of the views: from random faults, from the lessons, and from a script.
 #pragma once
 
+#include "engine/script/player/caption_numbers.h"
 #include "engine/simulator/lab/lab.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
@@ -11,6 +12,8 @@
 
 #include <QDirIterator>
 #include <QFile>
+
+#include <functional>
 
 namespace zab::tests {
 
@@ -93,6 +96,21 @@ inline void addTextsOfFile(Moments& moments, const QString& path) {
         const QString name = QStringLiteral("%1-text%2").arg(QFileInfo(path).baseName()).arg(player.saysDone());
         moments.push_back(momentOf(player.own, name, QStringLiteral("ZAB_LAB=") + path));
         moments.back().ownView = player.chosenView().value_or(moments.back().ownView);
+    }
+}
+
+/// Calls `look` at each caption of a lesson. The moment has the view and the details that the lesson chose.
+inline void forEachCaption(const QString& path, const std::function<void(const Lab&, const Moment&)>& look) {
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly)) qFatal("%s is missing", qPrintable(path));
+    OwnPlayer player(scriptOf(file.readAll().toStdString()));
+    while (player.narrates()) {
+        player.nextBeat();
+        const QString number = QString::fromStdString(numberOfCaption(player.script(), player.saysDone()));
+        Moment moment = momentOf(player.own, QFileInfo(path).baseName() + "-text" + number);
+        moment.options.details = player.shownDetails();
+        moment.ownView = player.chosenView().value_or(moment.ownView);
+        look(player.own, moment);
     }
 }
 

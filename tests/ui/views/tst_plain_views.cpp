@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views with less in them: what a lesson's details leave out, and what a standalone server does not have.
-#include "engine/script/player/caption_numbers.h"
 #include "engine/script/zkcli/typing.h"
 #include "engine/simulator/lab/detail.h"
 #include "tests/ui/views/view_fixture.h"
@@ -14,19 +13,8 @@ class TestPlainViews : public ViewFixture {
     Q_OBJECT
 
     static tests::Moments captionsOf(const CourseLesson& lesson) {
-        QFile file(lesson.path);
-        if (!file.open(QIODevice::ReadOnly)) qFatal("%s is missing", qPrintable(lesson.path));
-        tests::OwnPlayer player(tests::scriptOf(file.readAll().toStdString()));
         tests::Moments moments;
-        while (player.narrates()) {
-            player.nextBeat();
-            const QString name = QStringLiteral("%1-text%2")
-                                     .arg(QFileInfo(file).baseName(),
-                                          QString::fromStdString(numberOfCaption(player.script(), player.saysDone())));
-            tests::Moment& moment = moments.emplace_back(tests::momentOf(player.own, name));
-            moment.options.details = player.shownDetails();
-            moment.ownView = player.chosenView().value_or(moment.ownView);
-        }
+        tests::forEachCaption(lesson.path, [&](const Lab&, const tests::Moment& moment) { moments.push_back(moment); });
         return moments;
     }
 

@@ -23,10 +23,6 @@ class TestHandoutAndWindow : public LectureFixture {
     };
     std::vector<Seen> m_seen;
 
-    static QString squeezed(QString text) {
-        return text.removeIf([](QChar letter) { return letter.isSpace() || letter.category() == QChar::Other_Format; });
-    }
-
     /// Returns a text such as "S3 leader" for a server's card, and nothing for any other thing.
     static QString roleOn(const ShapeGroup& thing) {
         static const QRegularExpression role("^(LOOKING|FOLLOWING|LEADING|OBSERVING|DOWN|follower|leader|off)$");
@@ -61,11 +57,11 @@ class TestHandoutAndWindow : public LectureFixture {
             for (const ShapeGroup& thing : page.groups) {
                 if (const QString role = roleOn(thing); !role.isEmpty()) roles[printed.size()] = role;
                 for (const Shape& shape : thing.shapes)
-                    if (!shape.text.contains(pageNumber)) printed += squeezed(shape.text);
+                    if (!shape.text.contains(pageNumber)) printed += tests::squeezed(shape.text);
             }
         qsizetype place = 0, pictures = 0;
         for (const Seen& seen : m_seen) {
-            const qsizetype previous = std::exchange(place, printed.indexOf(squeezed(seen.caption), place));
+            const qsizetype previous = std::exchange(place, printed.indexOf(tests::squeezed(seen.caption), place));
             QVERIFY2(place >= 0, qPrintable(seen.caption));
             std::map<QString, QString> pictured;  // The last picture before a caption is its own.
             for (const auto& [at, role] : roles)
@@ -74,7 +70,7 @@ class TestHandoutAndWindow : public LectureFixture {
                 ++pictures;
                 for (const QString& role : seen.roles) QCOMPARE(pictured[role.section(' ', 0, 0)], role);
             }
-            place += squeezed(seen.caption).size();
+            place += tests::squeezed(seen.caption).size();
             QString options;
             for (const QString& option : seen.options) options += '(' + option.left(1) + ')' + option.mid(1);
             QCOMPARE(printed.mid(place, options.size()), options);

@@ -151,25 +151,15 @@ class TestPictureAudit : public ViewFixture {
     }
 
     /// A lesson has its own view and details, and only its pictures reach the simplest forms of a card.
-    static void lookAtLesson(const QFileInfo& lesson) {
-        QFile file(lesson.filePath());
-        ZAB_CHECK(file.open(QIODevice::ReadOnly));
-        tests::OwnPlayer player(tests::scriptOf(file.readAll().toStdString()));
-        while (player.narrates()) {
-            player.nextBeat();
-            const QString name = QString("%1-text%2").arg(lesson.baseName()).arg(player.saysDone());
-            tests::Moment moment = tests::momentOf(player.own, name);
-            moment.options.details = player.shownDetails();
-            tests::Moment due = moment;
-            due.cluster.packets = tests::expectedPackets(moment.cluster, moment.trace);
-            const ViewKind view = player.chosenView().value_or(moment.ownView);
-            audit({player.own,
-                   due,
-                   view,
-                   sceneOf(view, moment, kUsualSize, pictures::Picture::theme()),
-                   {name + "; repeat with: ./lab test tst_picture_audit", true}});
-            saveIfFailed(view, moment, kUsualSize, name);
-        }
+    static void lookAtCaption(const Lab& lab, const tests::Moment& moment) {
+        tests::Moment due = moment;
+        due.cluster.packets = tests::expectedPackets(moment.cluster, moment.trace);
+        audit({lab,
+               due,
+               moment.ownView,
+               sceneOf(moment.ownView, moment, kUsualSize, pictures::Picture::theme()),
+               {moment.name + "; repeat with: ./lab test tst_picture_audit", true}});
+        saveIfFailed(moment.ownView, moment, kUsualSize, moment.name);
     }
 
 private slots:
@@ -191,7 +181,7 @@ private slots:
             m_refused += pictures::play(lab, run.lines, [&](const Lab& now) { look(now, run.name, 0); });
         }
         for (const QFileInfo& lesson : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"}))
-            if (!qEnvironmentVariableIsSet("ZAB_SEED")) lookAtLesson(lesson);
+            if (!qEnvironmentVariableIsSet("ZAB_SEED")) tests::forEachCaption(lesson.filePath(), lookAtCaption);
         for (const std::uint64_t seed : tests::seedsToTry(8, 400))
             pictures::playRandomRun(seed, [&](const Lab& now) { look(now, QString("seed%1").arg(seed), seed); });
     }

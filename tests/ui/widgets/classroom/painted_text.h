@@ -8,6 +8,11 @@
 
 namespace zab::tests {
 
+/// Removes spaces and invisible marks, because a line can break anywhere.
+inline QString squeezed(QString text) {
+    return text.removeIf([](QChar letter) { return letter.isSpace() || letter.category() == QChar::Other_Format; });
+}
+
 class PaintedText : public QPaintDevice {
 public:
     struct Piece {
@@ -18,7 +23,7 @@ public:
     explicit PaintedText(QWidget& widget) : m_size(widget.size()) { widget.render(this); }
 
     const std::vector<Piece>& pieces() const { return m_engine.pieces; }
-    /// Returns all pieces without spaces and invisible marks, because a line can break anywhere.
+    /// Returns all pieces as one squeezed text.
     QString joined() const {
         QString all;
         for (const Piece& piece : pieces()) all += piece.text;
@@ -60,10 +65,6 @@ private:
         }
         std::vector<Piece> pieces;
     };
-
-    static QString squeezed(QString text) {
-        return text.removeIf([](QChar letter) { return letter.isSpace() || letter.category() == QChar::Other_Format; });
-    }
 
     QSize m_size;
     mutable Engine m_engine;
