@@ -170,6 +170,8 @@ elseif(NOT ZAB_PURE_ENGINE)
     file(GLOB manual CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" docs/*.md docs/zh_CN/*.md docs/images/*.png)
     file(RELATIVE_PATH sourceDir "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
     list(TRANSFORM manual REPLACE "^(.+)$" "<file alias=\"\\1\">${sourceDir}/\\1</file>")
+    # The images are compressed already, and rcc would take seconds to find that out.
+    list(TRANSFORM manual REPLACE "\\.png\">" ".png\" compression-algorithm=\"none\">")
     list(JOIN manual "\n" manual)
     file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource>\n${manual}\n</qresource></RCC>\n")
     qt_add_big_resources(manualObject "${PROJECT_BINARY_DIR}/manual.qrc")
