@@ -60,7 +60,7 @@ inBrowsers((test) => {
             await tab.page.keyboard.type(zxid);
             await tab.press("ArrowDown");
         }
-        await tab.shows("Your 123 is 1.123 here");
+        await tab.shows("ZabLab shows your 123 as 1.123");
         await tab.click("use");
         await tab.rest();
         await tab.click(["power", 3], "run.play");
