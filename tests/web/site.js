@@ -216,7 +216,9 @@ export function inBrowsers(define, names = ["chromium", "firefox"]) {
                     await run(visit);
                     assert.deepEqual(visit.errors, []);
                 } catch (error) {
-                    context.diagnostic(`${visit.errors.join("\n")}\nto run it again:  ./lab test web '${title}'`);
+                    // The title becomes a pattern in a shell's quotes, so a dot replaces each special character.
+                    const pattern = title.replace(/[^\w ,#&=-]/g, ".");
+                    context.diagnostic(`${visit.errors.join("\n")}\nto run it again:  ./lab test web '${pattern}'`);
                     throw error;
                 }
             }));
