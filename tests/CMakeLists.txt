@@ -117,7 +117,9 @@ else()
     zab_tests(GLOB ui/tst_*.cpp app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp EXCEPT "/tests/ui/widgets/"
         LINK zab_ui zab_export RUNS zab zablab SHARED view_tests)
     zab_tests(GLOB ${scriptTests} engine/runtime/tst_*.cpp LINK zab_host SHARED script_tests)
-    zab_tests(GLOB ${protocolTests} LINK zab_host SHARED protocol_tests)
+    zab_tests(GLOB ${protocolTests} EXCEPT "/platform/.*_windows\\.cpp$" LINK zab_host SHARED protocol_tests)
+    # Windows' headers define ordinary words such as "near" as macros, so the tests that include them are compiled alone.
+    zab_tests(GLOB engine/core/platform/tst_*_windows.cpp LINK zab_host)
     zab_tests(GLOB engine/real_ensemble/tst_*.cpp LINK zab_host SHARED real_ensemble_tests)
     zab_tests(GLOB tidy/tst_*.cpp LINK Qt6::Core)
 endif()
