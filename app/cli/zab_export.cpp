@@ -223,6 +223,7 @@ private:
         }
         const std::map<QString, QByteArray> pages = lectureSite(m_language, m_texts, pulse());
         m_texts.use(Language::ofSystem());
+        platform::endIfInterrupted();
         for (const auto& [name, page] : pages)
             if (!write(QDir(m_words.out).filePath(name), page)) return badInput(m_problem);
         return kAllGood;
