@@ -14,6 +14,23 @@ bool isHanAt(const QString& text, qsizetype place) {
     return place >= 0 && place < text.size() && text[place].script() == QChar::Script_Han;
 }
 
+QString filledPhrase(const QString& pattern, const QStringList& values) {
+    QString filled;
+    for (qsizetype i = 0; i < pattern.size(); ++i) {
+        const bool isPlace = pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1].isDigit();
+        if (!isPlace) {
+            filled += pattern[i];
+            continue;
+        }
+        const QString value = values.value(pattern[++i].digitValue() - 1);
+        // A Chinese pattern sets a name or a number off with spaces, which a Chinese value must not get.
+        if (filled.endsWith(u' ') && isHanAt(filled, filled.size() - 2) && isHanAt(value, 0)) filled.chop(1);
+        filled += value;
+        if (isHanAt(value, value.size() - 1) && isHanAt(pattern, i + 2) && pattern[i + 1] == u' ') ++i;
+    }
+    return filled;
+}
+
 }  // namespace
 
 QString spanText(std::int64_t ms) {
@@ -60,8 +77,9 @@ QString serversText(const Incident& incident, const std::vector<MyId>& servers) 
     const QString comma = QCoreApplication::translate("Incident", ", ");
     if (names.size() > kMostNamed) return names.first(kMostNamed).join(comma) + QChar(0x2026);
     const QString last = names.takeLast();
-    return names.size() == 1 ? QCoreApplication::translate("Incident", "%1 and %2").arg(names.first(), last)
-                             : QCoreApplication::translate("Incident", "%1, and %2").arg(names.join(comma), last);
+    const QString pattern = names.size() == 1 ? QCoreApplication::translate("Incident", "%1 and %2")
+                                              : QCoreApplication::translate("Incident", "%1, and %2");
+    return filledPhrase(pattern, {names.join(comma), last});
 }
 
 QString inputText(const std::string& text, qsizetype most) {
@@ -80,19 +98,7 @@ QString inputText(const std::string& text, qsizetype most) {
 
 QString filledText(const char* text, const QStringList& values, int count) {
     const QString pattern = QCoreApplication::translate("Incident", text, nullptr, count);
-    QString filled;
-    for (qsizetype i = 0; i < pattern.size(); ++i) {
-        const bool isPlace = pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1].isDigit();
-        if (!isPlace) {
-            filled += pattern[i];
-            continue;
-        }
-        const QString value = values.value(pattern[++i].digitValue() - 1);
-        // A Chinese pattern sets a name or a number off with spaces, which a Chinese value must not get.
-        if (filled.endsWith(u' ') && isHanAt(filled, filled.size() - 2) && isHanAt(value, 0)) filled.chop(1);
-        filled += value;
-        if (isHanAt(value, value.size() - 1) && isHanAt(pattern, i + 2) && pattern[i + 1] == u' ') ++i;
-    }
+    QString filled = filledPhrase(pattern, values);
     if (pattern.startsWith(u'%') && filled.startsWith(u"the ")) filled[0] = u'T';
     return filled;
 }

@@ -35,6 +35,23 @@ class TestPartitions : public QObject {
         return loadIncident({folder.path().toStdString()}).incident;
     }
 
+    /// The findings on each recorded log alone, one per line, as if the log did not give its server's id.
+    static QString sentencesOnNamelessServers() {
+        QStringList sentences;
+        for (const char* folder : {ZAB_SOURCE_DIR "/tests/incidents", ZAB_SOURCE_DIR "/tests/partitions"}) {
+            for (QDirIterator logs(folder, {"zk*.log"}, QDir::Files, QDirIterator::Subdirectories); logs.hasNext();) {
+                Incident incident = loadIncident({logs.next().toStdString()}).incident;
+                for (ServerHistory& server : incident.servers) {
+                    server.identity = {Certainty::Unknown, {}};
+                    server.name = "stdin";
+                }
+                for (const SummarySection& section : summarize(incident).sections)
+                    for (const real::SummaryLine& finding : section.findings) sentences << finding.text;
+            }
+        }
+        return sentences.join('\n');
+    }
+
 private slots:
     void aLeaderThatIsCutOffExpiresNoSession() {
         const Incident incident = recorded("leader-cut-off");
@@ -150,6 +167,18 @@ private slots:
         QCOMPARE(causeOf(pasted("2026-12-18 09:00:00,000 [myid:" + line)), "该服务器无法解析某个主机名。");
         QCOMPARE(causeOf(pasted("2026-12-18 09:00:00,000 [myid:1" + line)), "S1 无法解析某个主机名。");
         QVERIFY(said(recorded("../incidents/leader-paused/logs/zk3.log")).contains("持续 633 ms 到"));
+    }
+
+    void aServerWithoutAnIdFitsIntoEverySentence() {
+        const QString english = sentencesOnNamelessServers();
+        QVERIFY(english.contains("The server served no clients"));
+        QCOMPARE(QRegularExpression(R"((^|\n|\. )the server.*)").match(english).captured(), "");
+
+        QTranslator translator;
+        QVERIFY(translator.load(":/i18n/zablab_zh_CN.qm") && QCoreApplication::installTranslator(&translator));
+        const QString chinese = sentencesOnNamelessServers();
+        QVERIFY(chinese.contains("该服务器"));
+        QCOMPARE(QRegularExpression(R"(.*\p{Han} \p{Han}.*)").match(chinese).captured(), "");
     }
 };
 
