@@ -251,7 +251,7 @@ StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& clu
             // All panes share one time, which the pane in the bottom left corner tells.
             if (isTimeMark(thing) && i != (kinds.size() > 2 ? 2U : 0U)) continue;
             thing.translate(pane.topLeft());
-            if (!thing.key.isEmpty()) thing.key += QLatin1Char('@') + QString::number(i);
+            if (!thing.key.isEmpty()) thing.key += keys::pane(i);
             all.things.push_back(std::move(thing));
         }
     }

@@ -51,7 +51,7 @@ public:
             if (!candidate) continue;
             const QRectF room = sent.of(row.lane);
             const double pill = std::min(kWidth, candidateWidth(m_canvas, candidate, m_in.cluster.myIds));
-            m_canvas.begin(keyOf("vote sent", server.id.value), {}, room);
+            m_canvas.begin(keys::sentVote(server.id), {}, room);
             drawCandidate(m_canvas, room.adjusted(kWidth - pill, 0, 0, 0), candidate, m_in.cluster.myIds);
         }
     }

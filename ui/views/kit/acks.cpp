@@ -85,7 +85,7 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     const ProposalView& proposal = counter.proposal;
     const bool isCounted = std::ranges::count(proposal.acks, voter) > 0;
     const bool isLate = std::ranges::count(counter.late, voter) > 0;
-    canvas.begin(keyOf("ack", proposal.zxid.value, voter.value) + keyOf(" to", leader.id.value),
+    canvas.begin(keys::ack(leader.id, proposal.zxid, voter),
                  {.kind = HitKind::AckLamp,
                   .server = leader.id,
                   .other = voter,

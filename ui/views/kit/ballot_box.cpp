@@ -88,7 +88,7 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
                 const QRectF& cell, bool isNew) {
     const auto vote = std::ranges::find(box.votes, from, &HeardVote::from);
     const bool isThere = vote != box.votes.end();
-    canvas.begin(keyOf("ballot", server.id.value, from.value), {HitKind::HeardLamp, server.id, from}, cell);
+    canvas.begin(keys::ballot(server.id, from), {HitKind::HeardLamp, server.id, from}, cell);
     const QString candidate = isThere ? serverWord(vote->vote.leader, in.cluster.myIds) : QString();
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1's vote in %2's ballot box")
@@ -120,7 +120,7 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
         words = ViewText::tr("has %1, needs %2").arg(box.count).arg(server.needed);
         brief = QStringLiteral("%1/%2").arg(box.count).arg(server.voters);
     }
-    canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
+    canvas.begin(keys::tally(server.id), {HitKind::Tally, server.id}, room);
     canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),
                     serverWord(box.choice, in.cluster.myIds) + QLatin1Char(' ') + words);
     const double used = drawCandidate(canvas, room, box.choice, in.cluster.myIds);

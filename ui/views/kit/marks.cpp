@@ -21,7 +21,7 @@ bool isBareText(const ShapeGroup& thing) {
 /// The ring is a thing of its own, so that it does not change the shapes that the motion matches.
 ShapeGroup ringAround(const ShapeGroup& thing, const char* why, const QColor& color, double scale) {
     ShapeGroup ring;
-    ring.key = thing.key.isEmpty() ? QString() : QLatin1String(why) + thing.key;
+    ring.key = keys::mark(why, thing.key);
     ring.bounds = thing.bounds;
     Shape& shape = ring.shapes.emplace_back();
     shape.stroke = color;
@@ -55,7 +55,7 @@ ShapeGroup differenceSignOn(const ShapeGroup& thing, const Theme& theme, double 
     else if (kind == HitKind::Value) center = {box.right() - radius / 2, box.center().y()};
     else if (kind == HitKind::Tally) center = {box.left(), box.center().y() - 1.7 * radius};
     ShapeGroup sign;
-    sign.key = thing.key.isEmpty() ? QString() : QLatin1String("differs ") + thing.key;
+    sign.key = keys::mark("differs", thing.key);
     sign.bounds = box;
     drawDifferenceSign(sign, center, radius, theme);
     return sign;
@@ -174,7 +174,7 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
         if (thing.target.kind == HitKind::Server && thing.bounds.width() > 3.2 * thing.bounds.height()) continue;
         QColor glow = thing.shapes.front().stroke;
         glow.setAlpha(80);
-        rings.push_back(ringAround(thing, "focus ", glow, scene.scale));
+        rings.push_back(ringAround(thing, "focus", glow, scene.scale));
         rings.back().shapes.front().strokeWidth = 5 * scene.scale;
     }
 }
@@ -184,7 +184,7 @@ void showInvitation(StageScene& scene, const Command& invited, const Theme& them
     const auto button = std::ranges::find_if(
         scene.things, [&](const ShapeGroup& thing) { return thing.command && isSameClick(*thing.command, invited); });
     if (button == scene.things.end()) return;
-    ShapeGroup halo = ringAround(*button, "invited ", theme.color(Ink::Looking), scene.scale);
+    ShapeGroup halo = ringAround(*button, "invited", theme.color(Ink::Looking), scene.scale);
     Shape& shape = halo.shapes.front();
     const double gap = std::min(8 * scene.scale, button->bounds.height() / 4);
     shape.rect = button->bounds.adjusted(-gap, -gap, gap, gap);
@@ -215,14 +215,14 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     showFocus(scene, theme, rings);
     if (options.invited) showInvitation(scene, *options.invited, theme);
     for (ShapeGroup* thing : thingsAt(options.evidence, scene)) {
-        rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
+        rings.push_back(ringAround(*thing, "evidence", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the answer."));
     }
     for (const ShapeGroup* thing : thingsAt(options.highlights, scene))
-        rings.push_back(ringAround(*thing, "highlight ", theme.color(Ink::Text), scene.scale));
+        rings.push_back(ringAround(*thing, "highlight", theme.color(Ink::Text), scene.scale));
     for (ShapeGroup* thing : thingsAt(options.named, scene)) {
         if (thing->target == options.selected) continue;
-        rings.push_back(ringAround(*thing, "named ", theme.color(Ink::Accent), scene.scale));
+        rings.push_back(ringAround(*thing, "named", theme.color(Ink::Accent), scene.scale));
         if (!isBareText(*thing)) rings.back().shapes.front().strokeWidth = 2.5 * scene.scale;
         rings.back().shapes.front().dash = {1, 2};
         if (options.words) addToState(*thing, ViewText::tr("The explanation names this."));
@@ -232,7 +232,7 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         const bool isSelected = t == options.selected || t == options.inMenu;
         if (t && (isSelected || (t == options.hovered && t.kind != HitKind::Link)))
             rings.push_back(
-                ringAround(thing, "selected ", theme.color(isSelected ? Ink::Accent : Ink::LineStrong), scene.scale));
+                ringAround(thing, "selected", theme.color(isSelected ? Ink::Accent : Ink::LineStrong), scene.scale));
         if (!options.differences) continue;
         const bool differs = thingDiffers(t, *options.differences);
         if (differs) rings.push_back(differenceSignOn(thing, theme, scene.scale));

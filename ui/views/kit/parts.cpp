@@ -59,14 +59,6 @@ double drawId(Canvas& canvas, const QRectF& head, const QString& id) {
 
 }  // namespace
 
-QString keyOf(const char* kind, std::int64_t a, std::int64_t b) {
-    return QLatin1String(kind) + QLatin1Char(' ') + QString::number(a) + QLatin1Char(' ') + QString::number(b);
-}
-
-QString keyOf(const char* kind, const std::string& path, std::int64_t a) {
-    return keyOf(kind, a) + QString::fromStdString(path);
-}
-
 QRectF lineOf(const QRectF& area, double top, double height, double margin) {
     return {area.left() + margin, area.top() + top, area.width() - 2 * margin, height};
 }
@@ -146,7 +138,7 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
                     const CardContent& drawContent, double headHeight) {
     const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.2;
     const QString id = serverWord(server.id, in.cluster.myIds), state = shownStateWord(in, server);
-    canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
+    canvas.begin(keys::card(server.id), {HitKind::Server, server.id}, card);
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverSentence(in, server));
     const Edge edge = in.isFocus(server.id) ? Edge::Bold : Edge::Normal;
     const bool hidesRole = !in.shows(Detail::Roles) && server.life == ServerLife::Up;
@@ -195,7 +187,7 @@ void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& clien
     const bool hasPower =
         in.options.powerButtons && card.width() >= 6 && card.height() >= 1.6 && !isRealClient(client.id);
     const QString id = clientWord(client.id);
-    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    canvas.begin(keys::card(client.id), {.kind = HitKind::Client, .client = client.id}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(id), clientStateSentence(client, in.cluster.myIds));
     canvas.box(card, toneOf(canvas, client), in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
@@ -359,8 +351,8 @@ void describeLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid
 
 void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell) {
     const QString name = shownWriteName(in, entry.zxid);
-    canvas.begin(keyOf("entry", server.value, entry.zxid.value),
-                 {.kind = HitKind::LogCell, .server = server, .zxid = entry.zxid}, cell);
+    canvas.begin(keys::entry(server, entry.zxid), {.kind = HitKind::LogCell, .server = server, .zxid = entry.zxid},
+                 cell);
     if (canvas.hasWords())
         describeLogEntry(canvas, in, server, entry.zxid, {writeWord(entry), logLookWord(entry.look)});
     const EntryState state = entryStateOf(entry, *in.server(server));

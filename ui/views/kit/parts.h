@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/views/kit/canvas.h"
+#include "ui/views/kit/keys.h"
 #include "ui/views/kit/view_input.h"
 
 #include <QCoreApplication>
@@ -17,9 +18,6 @@ struct ViewText {
 
 inline constexpr double kHeadingHeight = 2.2, kButtonRadius = 0.85;
 
-/// A key for Canvas::begin().
-QString keyOf(const char* kind, std::int64_t a = 0, std::int64_t b = 0);
-QString keyOf(const char* kind, const std::string& path, std::int64_t a = 0);
 /// The line of `area` that starts `top` em below its top, less a margin on both sides.
 QRectF lineOf(const QRectF& area, double top, double height, double margin = 0);
 Type softType(const Canvas& canvas, TextSize size = TextSize::Small, Qt::Alignment align = Qt::AlignLeft);

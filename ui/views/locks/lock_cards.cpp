@@ -135,7 +135,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
         button.setLeft(button.right() - 5.6);
     }
 
-    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    canvas.begin(keys::card(client.id), {.kind = HitKind::Client, .client = client.id}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
                         clientStateSentence(client, picture.in.cluster.myIds));
@@ -144,7 +144,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     drawCountdownOn(canvas, in, client.id, card, forCountdown);
 
     const HitTarget target{.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path};
-    canvas.begin(keyOf("lock part", client.id.value), column.part ? target : HitTarget(),
+    canvas.begin(keys::lockPart(client.id), column.part ? target : HitTarget(),
                  card.adjusted(0, 0.1, 0, 0));  // with another middle, arrow keys go from part to part
     if (canvas.hasWords() && column.part)
         canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
@@ -238,8 +238,8 @@ void drawLockRow(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, 
     const ClientView& client = *clientIn(in.cluster, column.client);
     const LockStatus status = statusInLock(canvas, recipe, column, client);
     const QString id = clientWord(client.id);
-    canvas.begin(keyOf("lock part", client.id.value),
-                 {.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path}, row);
+    canvas.begin(keys::lockPart(client.id), {.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path},
+                 row);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1 in %2").arg(id, QString::fromStdString(recipe.path)), status.full);
     canvas.box(row, client.frozen ? canvas.frozen() : status.card, in.isFocus(client.id) ? Edge::Bold : Edge::Thin,

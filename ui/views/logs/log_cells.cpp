@@ -116,7 +116,7 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
                     double leaderY) {
     const ServerView& server = *row.server;
     const EntryState state = loggedStateOf(entry, server, in.cluster);
-    canvas.begin(keyOf("entry", server.id.value, entry.zxid.value),
+    canvas.begin(keys::entry(server.id, entry.zxid),
                  {.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}, cell);
     if (canvas.hasWords()) {
         const EntryState open =

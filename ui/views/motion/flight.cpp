@@ -72,7 +72,7 @@ std::optional<double> KeyedScene::bottomOfWordsIn(const QRectF& area, const QRec
         const bool isElsewhere = !thing.bounds.isEmpty() && !thing.bounds.intersects(area);
         if (isElsewhere || isMessageThing(thing)) continue;
         // In a low row, the way back begins behind the queue, which is for the other direction.
-        if (thing.key.startsWith(u"queue ") && !thing.bounds.isEmpty())
+        if (keys::isOfQueue(thing.key) && !thing.bounds.isEmpty())
             bottom = std::max(bottom.value_or(0), thing.bounds.bottom());
         for (const Shape& shape : thing.shapes)
             if (shape.kind == ShapeKind::Label && shape.rect.intersects(area) && !own.contains(shape.rect.center()))
@@ -83,10 +83,6 @@ std::optional<double> KeyedScene::bottomOfWordsIn(const QRectF& area, const QRec
 
 QRectF bodyOf(const ShapeGroup& thing) { return startsWithBox(thing) ? thing.shapes.front().rect : thing.bounds; }
 
-QString paneOfKey(const QString& key) {
-    return key.size() > 2 && key[key.size() - 2] == u'@' ? key.right(2) : QString();
-}
-
 FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const KeyedScene& scene, bool isResult) {
     const QPolygonF& route = message.route;
     const auto isPointedAt = [&](const ShapeGroup& card) {
@@ -96,7 +92,7 @@ FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const 
         return QPointF::dotProduct(rest, last.p2() - last.p1()) > -scene.em() * last.length() / 2;
     };
     for (const Anchor& anchor : anchors) {
-        const ShapeGroup* thing = scene.find(anchor.key + paneOfKey(message.key));
+        const ShapeGroup* thing = scene.find(anchor.key + keys::paneOf(message.key));
         if (!thing || bodyOf(*thing).isEmpty()) continue;
         if (!anchor.isContainer) return {FlightEnd::Kind::Same, thing};
         if (isPointedAt(*thing)) return {FlightEnd::Kind::Container, thing};

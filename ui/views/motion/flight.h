@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/drawing/scene/shapes.h"
+#include "ui/views/kit/keys.h"
 #include "ui/views/motion/lineage.h"
 
 #include <QHash>
@@ -28,8 +29,6 @@ private:
 inline bool isMessageThing(const ShapeGroup& thing) { return thing.target.kind == HitKind::Packet; }
 /// The thing's box, without its arrow or the words beside it.
 QRectF bodyOf(const ShapeGroup& thing);
-/// In a split view, each key ends with the number of its pane.
-QString paneOfKey(const QString& key);
 
 struct FlightEnd {
     enum class Kind : std::uint8_t {

@@ -2,26 +2,25 @@
 #include "ui/views/motion/lineage.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "ui/views/kit/parts.h"
+#include "ui/views/kit/keys.h"
 
 namespace zab {
 namespace {
 
-Anchor cardAnchor(ActorId actor) {
-    return {actor.isServer() ? keyOf("server", actor.server().value) : keyOf("client", actor.client().value), true};
-}
-Anchor entryAnchor(ActorId server, Zxid zxid) { return {keyOf("entry", server.value, zxid.value)}; }
-Anchor proposalAnchor(ActorId leader, Zxid zxid) { return {keyOf("proposal", zxid.value, leader.value)}; }
+Anchor cardAnchor(ActorId actor) { return {keys::card(actor), true}; }
+Anchor entryAnchor(ActorId server, Zxid zxid) { return {keys::entry(server.server(), zxid)}; }
+Anchor proposalAnchor(ActorId leader, Zxid zxid) { return {keys::proposal(leader.server(), zxid)}; }
 Anchor checkAnchor(ActorId voter, ActorId leader, Zxid zxid) {
-    return {keyOf("ack", zxid.value, voter.value) + keyOf(" to", leader.value)};
+    return {keys::ack(leader.server(), zxid, voter.server())};
 }
-Anchor ballotAnchor(ActorId owner, ActorId voter) { return {keyOf("ballot", owner.value, voter.value)}; }
-Anchor lockPartAnchor(ActorId client) { return {keyOf("lock part", client.client().value), true}; }
+Anchor ballotAnchor(ActorId owner, ActorId voter) { return {keys::ballot(owner.server(), voter.server())}; }
+Anchor lockPartAnchor(ActorId client) { return {keys::lockPart(client.client()), true}; }
 
-/// The bands of the watches on a znode: data, child, persistent and recursive.
 Anchors watchAnchors(const std::string& path, bool isOfChildren) {
     Anchors bands;
-    for (const int band : {isOfChildren ? 1 : 0, 2, 3}) bands.push_back({keyOf("watches", path, band)});
+    for (const WatchBand band :
+         {isOfChildren ? WatchBand::Child : WatchBand::Data, WatchBand::Persistent, WatchBand::Recursive})
+        bands.push_back({keys::watches(path, band)});
     return bands;
 }
 
@@ -41,7 +40,7 @@ Anchors originsOfNotification(const Event& sent, const Trace& trace) {
     if (!fired) return {};
     const std::string& path = trace.text(fired->text);
     Anchors origins = watchAnchors(path, fields::Watch{{*fired}}.type() == WatchEventType::NodeChildrenChanged);
-    origins.push_back({keyOf("znode", path), true});
+    origins.push_back({keys::znode(path), true});
     return origins;
 }
 
@@ -74,7 +73,7 @@ std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const T
         case EventKind::VoteChanged:
             if (!arrival || arrival->actor != e.actor || fields::Vote{e}.candidate() == e.actor.server())
                 return std::nullopt;
-            return Handover{{ballotAnchor(e.actor, arrival->peer)}, {{keyOf("tally", e.actor.value)}}, BelowRow};
+            return Handover{{ballotAnchor(e.actor, arrival->peer)}, {{keys::tally(e.actor.server())}}, BelowRow};
         case EventKind::WatchSet: {
             Anchors bands = watchAnchors(trace.text(e.text), false);
             bands.push_back(watchAnchors(trace.text(e.text), true).front());
@@ -99,7 +98,7 @@ Anchors originsOfMessage(const Event& sent, const Trace& trace) {
             origins = {proposalAnchor(sent.actor, zxid), entryAnchor(sent.actor, zxid)};
             break;
         case MessageType::Ack: origins = {entryAnchor(sent.actor, zxid)}; break;
-        case MessageType::Notification: origins = {{keyOf("vote sent", sent.actor.value)}}; break;
+        case MessageType::Notification: origins = {{keys::sentVote(sent.actor.server())}}; break;
         case MessageType::ClientWatchEvent: origins = originsOfNotification(sent, trace); break;
         default: break;
     }

@@ -69,7 +69,7 @@ bool hasChanged(const ShapeGroup* before, const ShapeGroup& after) {
 }
 
 QString identityOf(const ShapeGroup& message) {
-    return QString::number(message.target.sequence) + paneOfKey(message.key);
+    return QString::number(message.target.sequence) + keys::paneOf(message.key);
 }
 
 const ShapeGroup* sameMessageIn(const KeyedScene& scene, const ShapeGroup& message) {
@@ -249,7 +249,7 @@ void Motion::addHandover(const Handover& handover, const ShapeGroup& result, std
     Stage& after = m_stages[stage];
     if (after.landed.contains(result.key) || result.shapes.empty()) return;
     for (const Anchor& anchor : handover.origins) {
-        const QString key = anchor.key + paneOfKey(result.key);
+        const QString key = anchor.key + keys::paneOf(result.key);
         const ShapeGroup* origin =
             after.things.find(key) ? after.things.find(key) : m_stages[stage - 1].things.find(key);
         if (!origin || origin->shapes.empty()) continue;
@@ -266,7 +266,7 @@ void Motion::addHandover(const Handover& handover, const ShapeGroup& result, std
         Track track{.flight = Flight(token, endAt(*origin, anchor.isContainer), to, after.things), .firstStage = stage};
         track.bringsValueOf = handover.valuesOf;
         track.awaitedKeys = {result.key};
-        const QString counter = handover.counter + paneOfKey(result.key);
+        const QString counter = handover.counter + keys::paneOf(result.key);
         if (!handover.counter.isEmpty() && m_stages[stage - 1].things.find(counter)) track.awaitedKeys << counter;
         m_tracks.push_back(std::move(track));
         after.landed.insert(result.key);
@@ -283,8 +283,7 @@ bool Motion::comesByRoute(const ShapeGroup& thing, const Stage& stage) {
 }
 
 bool Motion::isMarkOfMessage(const ShapeGroup& thing) const {
-    return !thing.target && !thing.bounds.isEmpty() &&
-           m_messageKeys.contains(thing.key.mid(thing.key.indexOf(u' ') + 1));
+    return !thing.target && !thing.bounds.isEmpty() && m_messageKeys.contains(keys::marked(thing.key));
 }
 
 /// Returns how long the other things need to make room for the stage.

@@ -159,7 +159,7 @@ std::optional<ThreadCell> lastReceivedBy(const Canvas& canvas, const ViewInput& 
     if (isReply && !in.shows(Detail::Calls)) return std::nullopt;
     const std::string_view name = isReply ? opName(fields::Call{*e}.op()) : watchEventName(fields::Watch{{*e}}.type());
     const QString what = isReply ? ViewText::tr("reply to %1").arg(QString::fromUtf8(name)) : shownEventWord(in, name);
-    return ThreadCell{keyOf("received", client.id.value),
+    return ThreadCell{keys::received(client.id),
                       {.kind = HitKind::ClientThread, .sequence = 1, .client = client.id},
                       what,
                       isReply ? what : notificationWords(in, name, std::string(in.trace.text(e->text))),

@@ -177,7 +177,7 @@ void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnod
         const auto [client, server] =
             watchers.first.empty() ? std::pair(ClientId(), ServerId()) : watchers.first.front();
         const HitTarget watch{.kind = HitKind::Watch, .server = server, .client = client, .path = path};
-        canvas.begin(keyOf("watches", path, static_cast<int>(band)), client ? watch : HitTarget(), line);
+        canvas.begin(keys::watches(path, band), client ? watch : HitTarget(), line);
         if (client && canvas.hasWords()) canvas.describe(watchBandName(band), watcherNames(watchers, true, ids));
         QStringList wordings = watchBandWordings(band, watchers, ids);
         if (!in.shows(Detail::Calls) && band == WatchBand::Data)

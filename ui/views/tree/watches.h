@@ -11,9 +11,6 @@ namespace zab {
 
 inline constexpr double kWatchBandHeight = 1.55, kWatchLegendPitch = 1.6;
 
-/// A server keeps the watch of `exists` among its data watches.
-enum class WatchBand : std::uint8_t { Data, Child, Persistent, Recursive, Spent };
-
 struct Watchers {
     std::vector<std::pair<ClientId, ServerId>> first;  ///< by id, each with the server that has its watch
     int count = 0;

@@ -237,7 +237,7 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
     const OutlineItem& item = facts.item;
     const QRectF &box = layout.boxes[index], head = box.adjusted(0, 0, 0, -layout.bandsHeight(index));
     const bool isCard = layout.style.detail == ZnodeDetail::Card, hasBands = layout.bandsHeight(index) > 0;
-    canvas.begin(keyOf("znode", item.path), {.kind = HitKind::Value, .server = server, .path = item.path}, box);
+    canvas.begin(keys::znode(item.path), {.kind = HitKind::Value, .server = server, .path = item.path}, box);
     if (canvas.hasWords()) describeZnode(canvas, in, facts);
     const bool isDashed = !item.znode || item.znode->isEphemeral();
     const Edge edge = isDashed ? Edge::Dashed : isCard ? Edge::Normal : Edge::Thin;

@@ -44,7 +44,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
     const auto [count, brief, terse] = ackCountWords(counter, leader, isRefused);
-    canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
+    canvas.begin(keys::proposal(leader.id, proposal.zxid),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
     canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count);

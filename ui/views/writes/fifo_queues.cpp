@@ -100,7 +100,7 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
                         (isRunning(learner) && learner.leader == leader.id && learner.state != ServerState::Looking);
     const bool hasPipe = in.shows(Detail::Queues);
     if (isOpen && hasPipe) {
-        canvas.begin(keyOf("queue", learner.id.value), {}, row.pipe);
+        canvas.begin(keys::queue(learner.id), {}, row.pipe);
         canvas.backdrop();
         canvas.box(row.pipe, {canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), {}}, Edge::Thin, 0.4);
     } else if (!isOpen) {
