@@ -33482,18 +33482,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1/%2</translation>
     </message>
     <message>
-        <source>Slowed down: packets between servers take about %1, and 1× is half of real time.</source>
-        <translation>已放慢：服务器之间的数据包约需 %1，1× 为实际速度的一半。</translation>
-    </message>
-    <message>
-        <source>Slowed down: %1 per packet, and 1× is half of real time.</source>
-        <translation>已放慢：每个数据包 %1，1× 为实际速度的一半。</translation>
-    </message>
-    <message>
-        <source>%1 per packet, half speed</source>
-        <translation>每个数据包 %1，半速</translation>
-    </message>
-    <message>
         <source>Opens the full view</source>
         <translation>打开完整视图</translation>
     </message>
@@ -34920,6 +34908,18 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1, needs %2</source>
         <translation>有 %1，需 %2</translation>
+    </message>
+    <message>
+        <source>Slowed down: packets between servers take about %1.</source>
+        <translation>已放慢：服务器之间的数据包约需 %1。</translation>
+    </message>
+    <message>
+        <source>Slowed down: %1 per packet.</source>
+        <translation>已放慢：每个数据包 %1。</translation>
+    </message>
+    <message>
+        <source>%1 per packet</source>
+        <translation>每个数据包 %1</translation>
     </message>
 </context>
 <context>

@@ -59,16 +59,18 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
     options.powerButtons = true;
     options.hasChartWidget = true;
     std::vector<double> next, motion;
-    Still before, after;
+    std::optional<Still> before;
     for (const BenchMoment& moment : moments) {
+        StageScene scene;
         const double took = millisecondsOf([&] {
-            StageScene scene = buildView(kind, moment.cluster, moment.trace, options, theme, picture.size());
-            before = std::exchange(after, {std::make_shared<const StageScene>(std::move(scene)), moment.trace.size()});
-            paint(*after.scene);
+            scene = buildView(kind, moment.cluster, moment.trace, options, theme, picture.size());
+            paint(scene);
         });
-        if (&moment == &moments.front()) continue;  // The first frame fills the icon and glyph caches.
+        const Still after({std::make_shared<const ClusterView>(moment.cluster), moment.trace}, std::move(scene));
+        const std::optional<Still> from = std::exchange(before, after);
+        if (!from) continue;  // The first frame fills the icon and glyph caches.
         next.push_back(took);
-        const Motion step(before, {}, after, moment.trace);
+        const Motion step(*from, after, {.isStep = true}, [&from](const Keyframe&) { return from->scene(); });
         motion.push_back(millisecondsOf([&] { paint(step.frameAt(0.6 * step.durationMs())); }));
     }
     const ClusterView& last = moments.back().cluster;

@@ -9,27 +9,23 @@
 
 namespace zab {
 
-class Lab;
-
 struct Movement {
-    /// Time has simply passed, as it does in every frame under traffic. Otherwise, the run has made a step.
+    /// Time has simply passed, as it does in every frame of a timeout.
     bool flows = false;
     double speed = 1;
-    /// These show the messages that were both sent and delivered within the step. The earliest comes first, also
-    /// after a step back.
+    /// The run has made a step, so the way here is shown. After a jump or a click, the picture is here at once.
+    bool isStep = false;
+    bool isOfPlay = false;
+    /// The step brings a new caption, and the last one needs this much more time to be read.
+    int unreadMs = 0;
+    /// These are the moments within the step. The earliest comes first, also after a step back.
     std::vector<Keyframe> keyframes = {};
 };
 
-/// Returns the fewest values of Lab::step() at which each message that was sent and delivered since the event `first`
-/// is in flight. Of a long stretch, it returns only the last few.
-std::vector<std::int64_t> keyframeSteps(const Lab& lab, EventId first);
-/// The run was at `step` and had `events` events, which may be before or after its present place.
-std::vector<Keyframe> keyframesSince(const Lab& lab, std::int64_t step, EventId events);
-
 /// A step with that many keyframes may move for this long at 1×. A picture that needs more time moves faster.
 constexpr int longestMotionMs(std::size_t keyframes) {
-    constexpr std::size_t kMostWaitedFor = 4;
-    return 1900 + 700 * static_cast<int>(std::min(keyframes, kMostWaitedFor));
+    constexpr std::size_t kMostWaitedFor = 6;
+    return 1900 + 500 * static_cast<int>(std::min(keyframes, kMostWaitedFor));
 }
 
 }  // namespace zab

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/playback/next_stop.h"
 
-#include "engine/runs/playback/movement.h"
+#include "engine/runs/playback/keyframes.h"
 #include "engine/runs/playback/told_step.h"
 #include "engine/simulator/lab/step_tracker.h"
 
@@ -34,14 +34,29 @@ NextStop stopAtStepEnd(PlayedRun& ahead) {
     return stop;
 }
 
-/// A caption must not tell of a step while its causes are still traveling, so a long chain of them is played first.
-/// For a result, any chain is too long.
-NextStop beforeLastHop(NextStop stop, const Lab& ahead, EventId first) {
-    const bool hasVerdict = stop.step && stop.step->verdict != kNoEvent;
-    const std::size_t longChain = hasVerdict ? 1 : 3;
-    const std::vector<std::int64_t> hops = keyframeSteps(ahead, first);
-    return hops.size() < longChain ? std::move(stop) : NextStop{{hops.back(), stop.place.time}};
-}
+/// Traffic has no end, and its writes are no steps of Play. It is played in stretches of about one hop instead.
+class TrafficStretch {
+public:
+    explicit TrafficStretch(const Lab& lab) : m_start(lab.world().now()), m_events(lab.trace().size()) {}
+
+    /// Returns the end of the stretch, once the last input of `lab` has reached or passed it.
+    std::optional<RunPlace> endAfter(const Lab& lab) {
+        const Trace& trace = lab.trace();
+        bool isMoment = false;
+        for (; m_events < trace.size(); ++m_events) isMoment = isMoment || !isNoise(trace.at(m_events));
+        if (!isMoment) return std::nullopt;
+        const SimTime hop = lab.world().traffic().delay, length = lab.world().now() - m_start;
+        if (m_last && length > hop * 2) return m_last;
+        m_last = {lab.step(), lab.world().now()};
+        return ++m_moments > kMostKeyframes || length >= hop ? m_last : std::nullopt;
+    }
+
+private:
+    SimTime m_start;
+    EventId m_events;
+    std::size_t m_moments = 0;
+    std::optional<RunPlace> m_last;
+};
 
 bool hasResultOfLastAction(const Trace& trace) {
     const Verdict* verdict = trace.lastVerdict(trace.size());
@@ -56,13 +71,18 @@ std::optional<NextStop> nextStopOf(const PlayedRun& run) {
     const bool hasScriptAhead = !ahead.player.atEnd() || ahead.player.isReplaying();
     const SimTime limit = hasScriptAhead ? kNever : ahead.lab.world().now() + Lab::kStepLimit;
     const bool awaitsNotification = newestStepOf(run).step.topic == StepTopic::WatchFired;
+    TrafficStretch stretch(run.lab);
     for (int units = 0; units < kMostUnitsToStop; ++units) {
         const std::int64_t before = ahead.lab.step();
         const Unit unit = ahead.player.next(limit);
         if (unit == Unit::Waiting) return std::nullopt;
         if (!continuesScript(unit)) return NextStop{{ahead.lab.step(), ahead.lab.world().now()}, true};
         if (ahead.lab.step() == before) continue;
-        if (isStopOfPlay(ahead.lab)) return beforeLastHop(stopAtStepEnd(ahead), ahead.lab, run.lab.trace().size());
+        const bool isTraffic = ahead.lab.world().traffic().isOn;
+        const std::optional<RunPlace> end = isTraffic ? stretch.endAfter(ahead.lab) : std::nullopt;
+        if (end && end->step < ahead.lab.step()) return NextStop{*end};
+        if (isStopOfPlay(ahead.lab) && !(isTraffic && ahead.lab.subject().isOfLoad)) return stopAtStepEnd(ahead);
+        if (end) return NextStop{*end};
         if (!awaitsNotification) continue;
         if (StepSubject newest = newestStepOf(ahead).step; newest.topic == StepTopic::Notified)
             return NextStop{{ahead.lab.step(), ahead.lab.world().now()}, false, std::move(newest)};

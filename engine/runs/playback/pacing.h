@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// Simulated seconds per second of Play at normal speed, while there is traffic.
+/// Simulated seconds per second at normal speed, where traffic flows instead of being played hop by hop.
 inline constexpr double kTrafficSpeed = 0.5;
 
 struct Pacing {

@@ -142,7 +142,7 @@ RunSource& Playback::paused() {
 
 StepSubject Playback::subjectOf(const PlayedRun& run) const {
     const Lab& lab = run.lab;
-    StepSubject subject = flows() && lab.steps() ? lab.steps()->mainSubject() : lab.subject();
+    StepSubject subject = skipsLoad() && lab.steps() ? lab.steps()->mainSubject() : lab.subject();
     if (run.player.narrates()) subject.verdict = kNoEvent;  // it could answer the lesson's next question
     return isPlaying() && !isTracked(m_stepSize) ? subject : detailOf(std::move(subject), m_stepSize, lab.trace());
 }
@@ -303,8 +303,8 @@ bool Playback::continuesAfterCaption() {
     if (playing() && (playing()->stopsAtCaption || waitsForUser)) pause();
     if (playing()) playing()->hurry = 0;
     if (!playing() || !m_readingPauses) return isPlaying();
-    for (const PlayedRun* run : {&m_simulated.shown(), &m_simulated.other()})
-        playing()->readsUntilUs = std::max(playing()->readsUntilUs, m_clock() + lessonReadingTimeUs(run->lab.trace()));
+    playing()->readsUntilUs = m_clock() + kShortestCaptionUs;
+    playing()->captionStep = m_source->place().step;
     return false;
 }
 

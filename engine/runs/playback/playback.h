@@ -10,6 +10,7 @@
 
 #include <array>
 #include <functional>
+#include <utility>
 #include <variant>
 
 namespace zab {
@@ -63,6 +64,13 @@ public:
     void showAction();
     /// The picture has come to rest at this step, so Play need not wait any longer for it.
     void endMotion(std::int64_t step);
+    /// A caption has come on at this step, and needs that long at 1×. With `isAnimated`, the next step may set out
+    /// shortly before that time is up, because its caption waits for its picture.
+    void beginReading(std::int64_t step, int readingMs, bool isAnimated);
+    /// Returns Movement::unreadMs for the last step of Play, once.
+    int takeUnreadMs() { return static_cast<int>(std::exchange(m_unreadUs, 0) / 1000); }
+    /// Play passes over the steps of a steady load, and over conditions that last only for a moment.
+    bool skipsLoad() const { return flows() || (isPlaying() && isUnderTraffic()); }
 
     // Each of these pauses first.
     void stepForward(StepSize size);
@@ -108,6 +116,7 @@ private:
     struct Playing {
         std::int64_t lastRunUs = 0;
         std::int64_t readsUntilUs = 0;  ///< the end of a pause for reading the lesson's caption
+        std::int64_t captionStep = -1;  ///< Lab::step() at that caption
         double unspentUs = 0;           ///< the fraction of a simulated microsecond that is left from the last slice
         double hurry = 0;               ///< the extra speed on a long way; 0 until there is a way
         bool flows = false;
@@ -144,10 +153,10 @@ private:
     void hurryOn(int stops);
     bool isUnderTraffic() const;
     bool waitsForReading() const;
-    void holdCaption(HeldCaption& caption, ToldStep told);
+    std::int64_t endOfReadingUs(std::int64_t readingUs) const;
     void updateCaptions();
     Plan planStep() const;
-    bool isCaptionInTheWay(const Plan& plan) const;
+    std::int64_t unreadUsBefore(const Plan& plan) const;
     SimTime timeAfter(std::int64_t sliceUs, double speed);
     void flowTo(SimTime target, std::int64_t endUs);
     bool playUnit(SimTime limit);
@@ -166,6 +175,8 @@ private:
     Pacing m_pacing;                  ///< A goal may have a pace of its own.
     std::int64_t m_movesUntilUs = 0;  ///< This and the captions outlast a pause, because Play may follow an action.
     std::array<HeldCaption, 2> m_captions;
+    std::int64_t m_leadUs = 0;  ///< A step may set out this long before the last caption has been read.
+    std::int64_t m_unreadUs = 0;
     LoopFinder m_loops;
     LoopFinder::Sight m_sight = LoopFinder::Sight::Usual;  ///< of the last unit
     StepSize m_stepSize = StepSize::Normal;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Play is Next, repeated: it makes a step at once, and then rests while the picture moves and the caption is read.
-// Time flows only where there is nothing else to see, as in a timeout, and under traffic.
+// Time flows only where there is nothing else to see, as in a timeout, and where it is too fast to follow.
+#include "engine/runs/playback/keyframes.h"
 #include "engine/runs/playback/movement.h"
 #include "engine/runs/playback/playback.h"
 #include "engine/simulator/lab/step_tracker.h"
@@ -71,12 +72,16 @@ bool Playback::waitsForReading() const {
            speed() <= kFastestRead;
 }
 
-void Playback::holdCaption(HeldCaption& caption, ToldStep told) {
-    const double readingSpeed = m_pacing.speed() <= kFastestRead ? m_pacing.speed() : 1;
-    // Traffic does not wait, so there a caption makes way as soon as it can, and stays close to the picture.
-    const std::int64_t readingUs = isUnderTraffic() ? kShortestCaptionUs : readingTimeUs(told.step);
-    caption.untilUs = m_clock() + atSpeed(readingUs, readingSpeed);
-    caption.told = std::move(told);
+std::int64_t Playback::endOfReadingUs(std::int64_t readingUs) const {
+    return m_clock() + atSpeed(readingUs, m_pacing.speed() <= kFastestRead ? m_pacing.speed() : 1);
+}
+
+void Playback::beginReading(std::int64_t step, int readingMs, bool isAnimated) {
+    constexpr std::int64_t kLeadUs = 700'000;
+    const std::int64_t readingUs = readingMs * std::int64_t{1000};
+    m_leadUs = isAnimated ? kLeadUs : 0;
+    for (HeldCaption& caption : m_captions) caption.untilUs = endOfReadingUs(readingUs);
+    if (playing() && playing()->captionStep == step) playing()->readsUntilUs = m_clock() + readingUs;
 }
 
 void Playback::updateCaptions() {
@@ -86,32 +91,32 @@ void Playback::updateCaptions() {
         if (m_clock() < caption.untilUs || (player.narrates() && !player.isAtStop(StepSize::Normal))) continue;
         ToldStep newest = newestStepOf(runAt(i));
         if (replacesCaption(newest.step, caption.told.step) || newest.result != caption.told.result)
-            holdCaption(caption, std::move(newest));
+            caption = {std::move(newest), endOfReadingUs(kShortestCaptionUs)};
     }
 }
 
-bool Playback::isCaptionInTheWay(const Plan& plan) const {
+/// Returns how long the captions that this step would replace still have to stay.
+std::int64_t Playback::unreadUsBefore(const Plan& plan) const {
+    std::int64_t unreadUs = 0;
     for (std::size_t i = 0; waitsForReading() && i < runCount(); ++i) {
         const std::optional<NextStop>& stop = plan.stops.at(i);
         const HeldCaption& caption = m_captions.at(i);
-        if (!stop || m_clock() >= caption.untilUs) continue;
-        if (stop->isOfScript || (stop->step && replacesCaption(*stop->step, caption.told.step))) return true;
+        if (stop && (stop->isOfScript || (stop->step && replacesCaption(*stop->step, caption.told.step))))
+            unreadUs = std::max(unreadUs, caption.untilUs - m_clock());
     }
-    return false;
+    return unreadUs;
 }
 
 void Playback::showAction() {
     if (playing() && playing()->isOneMotion) pause();
     if (playing()) playing()->readsUntilUs = 0;
-    if (playing() && !isUnderTraffic()) playing()->flows = false;
+    if (playing()) playing()->flows = false;
     m_movesUntilUs = m_clock() + atSpeed(longestMotionMs(0) * std::int64_t{1000}, speed());
-    holdCaption(m_captions.front(), newestStepOf(m_branches.shown()));
+    m_captions.front() = {newestStepOf(m_branches.shown()), endOfReadingUs(kShortestCaptionUs)};
 }
 
 void Playback::endMotion(std::int64_t step) {
-    constexpr std::int64_t kBreathUs = 60'000;
-    if (step == m_source->place().step && can().hasScript)
-        m_movesUntilUs = std::min(m_movesUntilUs, m_clock() + atSpeed(kBreathUs, speed()));
+    if (step == m_source->place().step && can().hasScript) m_movesUntilUs = std::min(m_movesUntilUs, m_clock());
 }
 
 // --- Steps and waits -------------------------------------------------------------------------------------------------
@@ -131,7 +136,8 @@ Playback::Plan Playback::planStep() const {
     for (std::optional<NextStop>& stop : plan.stops)
         if (stop && stop->place.time > first + togetherSpan(shown.lab.world())) stop.reset();
     const SimTime gap = first - plan.at.time;
-    const bool waits = gap >= kShortestWait && !m_loops.isSkipping(shown.lab);
+    const SimTime longestHop = shown.lab.world().traffic().delay * 2;
+    const bool waits = gap >= kShortestWait + longestHop && !m_loops.isSkipping(shown.lab);
     // The messages that lead up to the step belong to its motion.
     plan.waitsUntil = waits ? first - std::min(kLongestLead, usec(gap.us / 8)) : plan.at.time;
     if (waits) plan.waitSpeed = speedOfWait(shown, gap, isOnWay);
@@ -168,6 +174,9 @@ void Playback::flowTo(SimTime target, std::int64_t endUs) {
 bool Playback::playToStop(const Plan& plan, SimTime limit) {
     constexpr std::int64_t kRepeatUs = 250'000;
     const EventId first = m_branches.shown().lab.trace().size();
+    m_unreadUs = unreadUsBefore(plan);
+    for (HeldCaption& caption : m_captions)
+        if (m_unreadUs > 0) caption.untilUs = 0;  // The picture keeps the old caption for the rest of its time.
     const auto isShortOfStop = [&](std::size_t i) {
         return plan.stops.at(i) && runAt(i).lab.step() < plan.stops.at(i)->place.step;
     };
@@ -182,7 +191,7 @@ bool Playback::playToStop(const Plan& plan, SimTime limit) {
     if (m_sight == LoopFinder::Sight::Skipped || (lab.trace().size() == first && !m_branches.both())) restUs = 0;
     // At a high speed, several steps fit into what is left of the slice.
     const std::int64_t sinceUs = playing()->flows ? std::max(m_movesUntilUs, m_clock() - kWorkUs) : m_clock();
-    m_movesUntilUs = sinceUs + atSpeed(restUs, speed());
+    m_movesUntilUs = sinceUs + atSpeed(restUs, speed()) + m_unreadUs;
     return goesOn;
 }
 
@@ -190,7 +199,7 @@ bool Playback::playToStop(const Plan& plan, SimTime limit) {
 bool Playback::playSteps(std::int64_t sliceUs, SimTime limit) {
     const std::int64_t endUs = m_clock() + kWorkUs;
     bool hasMoved = false;
-    while (m_clock() >= m_movesUntilUs && m_clock() <= endUs && !isUnderTraffic()) {
+    while (m_clock() >= m_movesUntilUs && m_clock() <= endUs) {
         const std::optional<Plan>& known = playing()->plan;
         const Plan plan = known && known->at == m_source->place() ? *known : planStep();
         playing()->plan = plan;
@@ -203,7 +212,7 @@ bool Playback::playSteps(std::int64_t sliceUs, SimTime limit) {
             if (hasArrived) playing()->plan.reset();
             if (!hasArrived || speed() <= kFastestFollowed || m_clock() < playing()->readsUntilUs) return true;
             hasMoved = true;
-        } else if (isCaptionInTheWay(plan)) {
+        } else if (unreadUsBefore(plan) > atSpeed(m_leadUs, speed())) {
             break;
         } else {
             hasMoved = true;
@@ -247,12 +256,14 @@ bool Playback::run(const std::function<bool()>& isGreeting) {
         if (!playUnit(limit)) return true;
 
     bool hasMoved = true;
-    if (m_pacing.isStepwise() && !isUnderTraffic()) {
+    // Real clients and a compared run need the two clocks to keep pace, so there traffic flows.
+    const bool trafficFlows = isUnderTraffic() && (isGreeting || m_branches.both() || speed() > kFastestFollowed);
+    if (m_pacing.isStepwise() && !trafficFlows) {
         hasMoved = playSteps(sliceUs, limit) || m_source->place() != before;
     } else if (m_pacing.unlimited) {
         flowTo(limit, nowUs + kWorkUs);
     } else {
-        const double flowSpeed = m_pacing.isStepwise() ? kTrafficSpeed * m_pacing.speed() : m_pacing.rate;
+        const double flowSpeed = m_pacing.isStepwise() ? kTrafficSpeed * speed() : m_pacing.rate;
         flowTo(std::min(limit, timeAfter(sliceUs, flowSpeed)), nowUs + kWorkUs);
     }
     if (hasMoved) updateCaptions();

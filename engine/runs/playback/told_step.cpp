@@ -53,23 +53,4 @@ bool replacesCaption(const StepSubject& next, const StepSubject& told) {
     }
 }
 
-// The engine has no sentences, but those of these topics have about twice as many words as the others.
-std::int64_t readingTimeUs(const StepSubject& step) {
-    using enum StepTopic;
-    constexpr std::int64_t kLongCaptionUs = 2'100'000;
-    const bool isLong = step.isOfElection || step.verdict != kNoEvent ||
-                        isTopicAmong(step.topic, {Alarm, Expiry, SessionEnd, Countdown});
-    return isLong ? kLongCaptionUs : kShortestCaptionUs;
-}
-
-std::int64_t lessonReadingTimeUs(const Trace& trace) {
-    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id >= trace.size() - 3; --id) {
-        const Event& e = trace.at(id);
-        if (e.kind != EventKind::Say) continue;
-        return std::clamp<std::int64_t>(900'000 + 45'000 * std::ssize(trace.text(e.text)), kShortestCaptionUs,
-                                        7'000'000);
-    }
-    return 0;
-}
-
 }  // namespace zab

@@ -8,8 +8,8 @@
 
 namespace zab {
 
-/// At 1×, no caption stays for less than this. It leaves a few frames above a second and a half.
-inline constexpr std::int64_t kShortestCaptionUs = 1'600'000;
+/// At 1×, no caption stays for less than this. Only the side that has the words can tell how much longer one needs.
+inline constexpr std::int64_t kShortestCaptionUs = 1'500'000;
 
 struct ToldStep {
     StepSubject step;
@@ -22,9 +22,5 @@ struct ToldStep {
 ToldStep newestStepOf(const PlayedRun& run);
 /// Whether `next` needs a caption of its own after `told`. The lesser steps of a write share that of the one before.
 bool replacesCaption(const StepSubject& next, const StepSubject& told);
-/// Returns how long the step's caption stays at 1×.
-std::int64_t readingTimeUs(const StepSubject& step);
-/// The same for the lesson's caption that the trace ends with. It is 0 if there is none.
-std::int64_t lessonReadingTimeUs(const Trace& trace);
 
 }  // namespace zab

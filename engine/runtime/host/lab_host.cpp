@@ -44,7 +44,7 @@ struct PlaybackRequests {
     void operator()(const ToViolation& r) const { playback.toViolation(r.wanted); }
     void operator()(const Play& r) const { playback.play(r.toText); }
     void operator()(const PlayToCaption&) const { playback.playToCaption(); }
-    void operator()(const EndMotion& r) const { playback.endMotion(r.step); }
+    void operator()(const BeginReading& r) const { playback.beginReading(r.step, r.readingMs, r.isAnimated); }
     void operator()(const Pause&) const { playback.pause(); }
     void operator()(const Cancel&) const { playback.cancel(); }
     void operator()(const SetPacing& r) const { playback.setPacing(r.pacing, r.readingPauses); }
@@ -92,7 +92,7 @@ LabHost::LabHost(BatchSlot& slot)
 LabHost::~LabHost() = default;
 
 bool LabHost::admits(const EngineRequest& request) {
-    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, EndMotion, KeepJournal, SendCopies>(request)) return true;
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, EndMotion, BeginReading, KeepJournal, SendCopies>(request)) return true;
     if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();
@@ -112,7 +112,8 @@ bool LabHost::resume(const EngineRequest& request) {
 
 bool LabHost::handle(const EngineRequest& request, std::uint64_t number, QDeadlineTimer endOfTurn) {
     m_request = number;
-    m_makesSteps = isOneOf<StepForwardBy, StepBackBy, GoOn, NextBeat, PreviousBeat, SeekToStage>(request);
+    const auto* seek = std::get_if<SeekToPlace>(&request);
+    m_makesSteps = isOneOf<StepForwardBy, StepBackBy, GoOn, NextBeat, PreviousBeat, SeekToStage>(request) || (seek && seek->isStep);
     m_isResumed = std::exchange(m_isSuspended, false);
     m_endOfTurn = canResume(request) ? endOfTurn : QDeadlineTimer::Forever;
     const auto carryOut = [this](const auto& r) {
@@ -310,7 +311,6 @@ void LabHost::slice() {
     if (m_isSuspended) return;   // play waits for the request, as it does in a thread
     const std::function<bool()> isGreeting = [this] { return m_gateway->isAnybodyGreeting(); };
     bool hasMoved = true;
-    m_makesSteps = true;
     try {
         hasMoved = m_playback.run(m_gateway ? isGreeting : nullptr);
     } catch (const std::exception& e) {
@@ -318,7 +318,7 @@ void LabHost::slice() {
     }
     if (hasMoved) {
         serveClients();
-        m_changed = true;
+        m_changed = m_isPlayMoving = true;
     }
     if (!m_playback.isPlaying() || m_playback.can().grows) m_timer->stop();
     // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
@@ -380,7 +380,7 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, BadgePicker& badges) {
     batch.view = std::move(view);
     const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
     // Where play rests at a step, the badge comes with the caption, as it does after Next.
-    if (!lessonSpeaks) batch.progress.badge = badges.update(its.lab, *batch.view, m_playback.flows(), m_lastHandOverUs);
+    if (!lessonSpeaks) batch.progress.badge = badges.update(its.lab, *batch.view, m_playback.skipsLoad(), m_lastHandOverUs);
     batch.answered = m_answered;
     return batch;
 }
@@ -420,7 +420,7 @@ void LabHost::handOver() {
     addMovement(batch);
     if (std::exchange(m_whole, false)) batch.first = 0;
     if (!m_observed) addBeside(batch);
-    if (batch.beside) batch.beside->movement = {batch.movement.flows, batch.movement.speed};
+    if (batch.beside) batch.beside->movement = batch.movement, batch.beside->movement.keyframes.clear();
     const bool explainsWin = batch.progress.attempt && batch.progress.attempt->win && !batch.progress.playing;
     if (!m_observed && (m_sendsCopies || explainsWin)) batch.copyOfRun = std::make_shared<const Lab>(lab());
     batch.samples = std::exchange(m_samples, {});

@@ -75,6 +75,7 @@ private:
     void carryOutRequest(const MarkHere& r);
     void carryOutRequest(const DropBookmark& r);
     void carryOutRequest(const SetChoice& r);
+    void carryOutRequest(const EndMotion& r);
     void carryOutRequest(const SetVotes& r);
     void carryOutRequest(const FetchDocument& r);
     void carryOutRequest(const FetchScript& r);
@@ -139,6 +140,7 @@ private:
         EventId events = 0;
         Movement movement;
     } m_shown;
+    bool m_isPlayMoving = false;      ///< Play has made the move that the next batch shows
     bool m_makesSteps = false;        ///< Play or a step moves the run now, and not a seek
     std::uint64_t m_run = 0;
     std::uint64_t m_action = 0;       ///< see Execute

@@ -79,12 +79,13 @@ struct ToViolation { std::optional<Property> wanted = {}; };
 struct Play { bool toText = false; };                         ///< `toText`: it stops at the next text of the lesson
 struct PlayToCaption {};                                      ///< See Playback::playToCaption().
 struct EndMotion { std::int64_t step = 0; };                  ///< See Playback::endMotion().
+struct BeginReading { std::int64_t step = 0; int readingMs = 0; bool isAnimated = false; };   ///< See Playback::beginReading().
 struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
 struct SendCopies { bool isOn = true; };                      ///< see Batch::copyOfRun
-struct SeekToPlace { RunPlace place; };
+struct SeekToPlace { RunPlace place; bool isStep = false; };   ///< See Movement::isStep.
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
 struct MarkHere {};                                           ///< where the requests before it have led, unless there is a mark
 struct DropBookmark { std::int64_t step = 0; };
@@ -106,7 +107,7 @@ struct SetGateway { std::optional<GatewayOptions> options; };
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, BeginAction, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
-                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion>;
+                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion, BeginReading>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

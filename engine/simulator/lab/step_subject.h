@@ -56,6 +56,7 @@ struct StepSubject {
     bool isDetail = false;      ///< one vote, packet or event, because the user has chosen such small steps
     bool isOver = false;        ///< the picture no longer shows the event, so nothing is highlighted
     bool isOfStartUp = false;   ///< the step is part of the first election, before the servers start to serve
+    bool isOfLoad = false;      ///< the step is one of a steady load, which nobody has asked to see
     int repeats = 0;            ///< steps like this one since the last caption, fault or repair
     std::optional<ViewKind> viewOfVerdict = {};  ///< shows the verdict's subject, if `view` does not
 

@@ -93,6 +93,7 @@ void StepTracker::observe(const Input& in) {
         if (worth != Worth::OfLoad || isElecting() || !in.world.leader()) continue;
         if (!in.world.traffic().isOn && m_subject.topic == StepTopic::Action) m_subject.view = ViewKind::Writes;
         m_ofLoad = {part.topic, id, {part.actor}, in.first, in.step, kNoEvent, m_subject.view, m_subject.election};
+        m_ofLoad.isOfLoad = true;
         m_ofLoad.repeats = m_repeats[{part.topic, e.kind}]++;
         m_lastEnd = in.step;
     }

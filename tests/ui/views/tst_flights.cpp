@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The frames between the steps of random runs: each message leaves its sender, travels without a jump, and ends in what
 // it has caused. The expected places come from the trace and the things' targets, and not from the motion's own rules.
+#include "engine/runs/playback/keyframes.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/views/motion/flow.h"
 #include "ui/views/motion/motion.h"
 
 using namespace zab;
@@ -21,29 +21,31 @@ class TestFlights : public ViewFixture {
         std::vector<StageScene> frames;
         double em = 16;
         QByteArray where;
+        bool isHurried = false;  ///< The step has so many hops that it moves faster than usual.
     };
     /// The frames in which one message is seen.
     struct Sighting {
-        std::size_t firstFrame = 0;
+        std::size_t firstFrame = 0, lastFrame = 0;
         std::vector<const ShapeGroup*> looks;
     };
+
+    static Still stillOf(const tests::Moment& moment, const StageScene& scene) {
+        return {{std::make_shared<const ClusterView>(moment.cluster), moment.trace}, scene};
+    }
 
     static Film filmOf(ViewKind kind, const tests::Moment& from, const Lab& lab) {
         const tests::Moment to = tests::momentOf(lab, from.name, from.repeatBy);
         Film film{to.trace, from.trace.size(), sceneOf(kind, from), sceneOf(kind, to), {}, 16, whereIs(from)};
         film.where.prepend(QByteArray(viewName(kind).data()) + ' ');
-        StageOptions inside = to.options;
-        inside.isInsideStep = true;
-        inside.words = false;
-        std::vector<Still> stills =
-            stillsInside({std::make_shared<const ClusterView>(from.cluster), from.trace}, lab.step(),
-                         keyframesSince(lab, from.cluster.step, film.first), [&](const Keyframe& point) {
-                             return buildView(kind, *point.view, point.trace, inside, Theme::light(), kUsualSize);
-                         });
-        const Motion motion({std::make_shared<const StageScene>(film.before), film.first}, std::move(stills),
-                            {std::make_shared<const StageScene>(film.after), to.trace.size()}, to.trace);
+        const auto build = [&](const Keyframe& point) {
+            return buildView(kind, *point.view, point.trace, optionsInsideStep(from.options, to.options),
+                             Theme::light(), kUsualSize);
+        };
+        const Motion motion(stillOf(from, film.before), stillOf(to, film.after),
+                            {.isStep = true, .keyframes = keyframesSince(lab, from.cluster.step, film.first)}, build);
         for (int frame = 0; (frame - 1) * kFrameMs < motion.durationMs(); ++frame)
             film.frames.push_back(motion.frameAt(frame * kFrameMs));
+        film.isHurried = motion.durationMs() > longestMotionMs(kMostKeyframes) - 1;
         film.em = 16 * film.after.scale;
         return film;
     }
@@ -51,8 +53,11 @@ class TestFlights : public ViewFixture {
     static std::map<std::uint64_t, Sighting> sightingsIn(const Film& film) {
         std::map<std::uint64_t, Sighting> sightings;
         for (std::size_t i = 0; i < film.frames.size(); ++i)
-            for (const ShapeGroup* message : thingsOf(film.frames[i], HitKind::Packet))
-                sightings.try_emplace(message->target.sequence, Sighting{i, {}}).first->second.looks.push_back(message);
+            for (const ShapeGroup* message : thingsOf(film.frames[i], HitKind::Packet)) {
+                Sighting& seen = sightings.try_emplace(message->target.sequence, Sighting{i, i, {}}).first->second;
+                seen.lastFrame = i;
+                seen.looks.push_back(message);
+            }
         return sightings;
     }
 
@@ -113,9 +118,10 @@ class TestFlights : public ViewFixture {
         const Event& sent = film.trace.at(first.target.event);
         const QByteArray where = QByteArray(messageName(sent.message).data()) + ' ' +
                                  QByteArray::number(static_cast<qulonglong>(number)) + " in " + film.where;
-        for (std::size_t i = 1; i < seen.looks.size(); ++i)
+        for (std::size_t i = 1; i < seen.looks.size() && !film.isHurried; ++i)
             QVERIFY2(
-                QLineF(seen.looks[i - 1]->bounds.center(), seen.looks[i]->bounds.center()).length() < 2.5 * film.em,
+                seen.looks[i - 1]->opacity < 1 || seen.looks[i]->opacity < 1 ||
+                    QLineF(seen.looks[i - 1]->bounds.center(), seen.looks[i]->bounds.center()).length() < 2.5 * film.em,
                 "jumps: " + where);
         const auto hasCard = [&film](ActorId actor) {
             return film.after.find(actor.isServer() ? HitTarget{HitKind::Server, actor.server()}
@@ -128,16 +134,20 @@ class TestFlights : public ViewFixture {
             ++m_counts[{kind, "started"}];
         }
         const Event* arrival = arrivalIn(film, number);
-        const std::size_t landing = seen.firstFrame + seen.looks.size();
+        const std::size_t landing = seen.lastFrame + 1;
         if (!arrival || landing == film.frames.size()) return;
-        QVERIFY2(std::ranges::all_of(seen.looks, [](const ShapeGroup* look) { return look->opacity == 1; }),
-                 "fades: " + where);
+        if (first.opacity < 1 && last.opacity < 1) return;  // A crowded picture had room for its label only briefly.
+        QVERIFY2(last.opacity == 1, "fades: " + where);
         QVERIFY2(isAt(last.bounds.center(), sent.peer, film.frames[landing], kind, film.em),
                  "does not end at its receiver: " + where);
         ++m_counts[{kind, "arrived"}];
         const ShapeGroup* effect = effectIn(film.frames[landing], *arrival, film.trace);
-        if (!effect) return;
-        QVERIFY2(QLineF(last.bounds.center(), effect->bounds.center()).length() < 0.5 * film.em && effect->opacity == 1,
+        // In the Logs view, a message ends at its server's card, because it would have to cross the whole log.
+        if (!effect || kind == ViewKind::Logs) return;
+        // The message may still have had the way of one frame ahead of it.
+        const ShapeGroup& earlier = *seen.looks[std::max<std::size_t>(seen.looks.size(), 2) - 2];
+        const double reach = 0.5 * film.em + QLineF(earlier.bounds.center(), last.bounds.center()).length();
+        QVERIFY2(QLineF(last.bounds.center(), effect->bounds.center()).length() < reach && effect->opacity == 1,
                  "does not become what it has caused: " + where);
         ++m_counts[{kind, messageName(sent.message)}];
     }
@@ -246,15 +256,30 @@ private slots:
         QVERIFY(thingsOf(end, HitKind::Watch).at(0)->bounds.contains(way.last()));
     }
 
-    void theKeySlidesToTheNextHolder() {
+    void aNotificationPassesTheSendThreadAndThenTheEventThread() {
+        std::vector<QString> filled;
+        for (const Film& film :
+             filmsOf(ViewKind::Tree, "C1 create /a\nrun 1s\nC2 get /a watch\nrun 1s\n", "C1 set /a \"x\""))
+            for (const StageScene& frame : film.frames) {
+                const ShapeGroup* received = thingWithKey(frame, keys::received(ClientId{2}));
+                if (!received || !textOf(*received).startsWith("NodeDataChanged")) continue;
+                filled.push_back(thingsOf(frame, HitKind::ClientCallback).empty() ? "SendThread" : "both");
+            }
+        QVERIFY(std::ranges::count(filled, "SendThread") * kFrameMs >= 300 && filled.back() == "both");
+    }
+
+    void theKeyIsAlwaysSomewhereOnItsWayToTheNextHolder() {
         const std::vector<Film> films =
             filmsOf(ViewKind::Locks, "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\n", "C1 release /l");
-        const QPolygonF way = wayOfToken(films, "key");
-        QVERIFY(way.size() > 30);
-        const auto cardOf = [&films](int client) {
-            return films.back().after.find({.kind = HitKind::Client, .client = ClientId{client}})->bounds;
-        };
-        QVERIFY(cardOf(1).contains(way.first()) && cardOf(2).contains(way.last()));
+        QPolygonF way;
+        for (const Film& film : films)
+            for (const StageScene& frame : film.frames) {
+                const ShapeGroup* key = thingWithKey(frame, keyOf("lock key"));
+                QVERIFY(key && key->opacity == 1);
+                QVERIFY(way.isEmpty() || QLineF(way.last(), key->bounds.center()).length() < film.em);
+                way << key->bounds.center();
+            }
+        QVERIFY(films.back().after.find({.kind = HitKind::Client, .client = ClientId{2}})->bounds.contains(way.last()));
     }
 
     void aChangeOfViewInventsNoJourney() {
@@ -263,37 +288,13 @@ private slots:
                             "C1 create /b\nrun until S3 logged 1.3\n"));
         QVERIFY(player.play());
         const tests::Moment moment = tests::momentOf(player.own, "change");
-        const auto stillOf = [&moment](ViewKind kind) {
-            return Still{std::make_shared<const StageScene>(sceneOf(kind, moment)), moment.trace.size(), true};
-        };
-        const Still logs = stillOf(ViewKind::Logs);
-        const Motion motion(stillOf(ViewKind::Overview), {}, logs, moment.trace);
+        const Still logs = stillOf(moment, sceneOf(ViewKind::Logs, moment));
+        const Motion motion(stillOf(moment, sceneOf(ViewKind::Overview, moment)), logs, {}, {}, true);
         const StageScene late = motion.frameAt(motion.durationMs() - 100);
         QVERIFY(thingsOf(late, HitKind::LogCell).size() >= 6);
         for (const HitKind kind : {HitKind::LogCell, HitKind::Packet})
             for (const ShapeGroup* thing : thingsOf(late, kind))
-                QCOMPARE(thing->bounds.center(), logs.scene->find(thing->target)->bounds.center());
-    }
-
-    void underTrafficAMessagesPlaceIsItsShareOfItsFlightTime() {
-        tests::OwnPlayer player(tests::scriptOf("servers 3\nstart all\nrun 1s\ntraffic on\nrun 3s\n"));
-        QVERIFY(player.play());
-        std::map<std::uint64_t, std::vector<double>> places;
-        for (int frame = 0; frame < 300; ++frame) {
-            const SimTime end = player.own.world().now() + msec(8);
-            while (player.own.stepInput(end)) {}
-            player.own.advanceTo(end);
-            const tests::Moment moment = tests::momentOf(player.own, "traffic");
-            const StageScene scene = withMessagesInFlight(sceneOf(ViewKind::Writes, moment));
-            for (const ShapeGroup* message : thingsOf(scene, HitKind::Packet))
-                if (moment.trace.at(message->target.event).message == MessageType::Ack)
-                    places[message->target.sequence].push_back(message->bounds.center().x());
-        }
-        const auto crosses = [](const auto& ack) {
-            return ack.second.size() > 10 && ack.second.back() - ack.second.front() > 300 &&
-                   std::ranges::is_sorted(ack.second);
-        };
-        QVERIFY(std::ranges::count_if(places, crosses) * 2 > std::ssize(places));
+                QCOMPARE(thing->bounds.center(), logs.scene().find(thing->target)->bounds.center());
     }
 };
 

@@ -241,8 +241,8 @@ private slots:
         StageScene moved = large;
         moved.things.back().translate({100, 0});
         moved.things.back().bounds = {100, 0, 1, 1};
-        QCOMPARE(motionBetween(small, moved).frameAt(300).things.back().shapes[0].rect.size(),
-                 small.things.back().shapes[0].rect.size());
+        QCOMPARE(motionBetween(small, moved).frameAt(200).things.back().shapes[0].rect.size(),
+                 large.things.back().shapes[0].rect.size());
     }
 
     void aCrashedHolderKeepsItsColumnThroughTheHandover() {

@@ -2,7 +2,6 @@
 // The motion between two scenes, and the views that a script or the action chooses.
 #include "tests/ui/views/view_fixture.h"
 #include "ui/views/kit/canvas.h"
-#include "ui/widgets/stage/step_motion.h"
 
 using namespace zab;
 
@@ -61,18 +60,14 @@ private slots:
         const auto endAt = [](std::int64_t step, double x) {
             auto view = std::make_shared<ClusterView>();
             view->step = step;
-            return StepMotion::End{{view, Trace()}, std::make_shared<const StageScene>(sceneWith({{"card", x}}))};
+            return Still({view, Trace()}, sceneWith({{"card", x}}));
         };
-        const StepMotion::End earlier = endAt(1, 10), later = endAt(2, 30);
-        const auto xAfter = [&earlier](const StepMotion::End& from, const StepMotion::End& to) {
-            StepMotion motion;
-            motion.start(from, {.speed = 0.001});
-            AnimationTimer::skip(std::chrono::seconds(200));
-            return xOf(motion.frame(to.point, *to.scene, [&earlier](const Keyframe&) { return *earlier.scene; }),
-                       "card");
-        };
-        QVERIFY(xAfter(earlier, later) > 12 && xAfter(earlier, later) < 20);
-        QVERIFY(std::abs(xAfter(earlier, later) - 10 - (30 - xAfter(later, earlier))) < 0.5);
+        const Still earlier = endAt(1, 10), later = endAt(2, 30);
+        const auto build = [&earlier](const Keyframe&) { return earlier.scene(); };
+        const Motion forward(earlier, later, {.isStep = true}, build), back(later, earlier, {.isStep = true}, build);
+        QCOMPARE(back.durationMs(), forward.durationMs());
+        QVERIFY(xOf(forward.frameAt(150), "card") > 12 && xOf(forward.frameAt(150), "card") < 20);
+        QCOMPARE(xOf(back.frameAt(back.durationMs() - 150), "card"), xOf(forward.frameAt(150), "card"));
     }
 
     void aViewLineHoldsFromTheNextStepOn() {

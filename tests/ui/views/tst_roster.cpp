@@ -198,10 +198,6 @@ private slots:
                     for (const double time : {0.1, 0.25, 0.4, 0.49, 0.5, 0.6, 0.75, 0.9, 1.0}) {
                         QCOMPARE(overlapInQueues(sceneNearer(before, after, time)), QString());
                     }
-                    StageScene flying = withMessagesInFlight(after);
-                    // A held cell keeps its place.
-                    std::erase_if(flying.things, [](const ShapeGroup& one) { return one.flown < 0; });
-                    QCOMPARE(overlapInQueues(flying), QString());
                     moving += static_cast<int>(
                         std::ranges::count_if(after.things, [](const ShapeGroup& one) { return one.queue != 0; }));
                     before = std::move(after);

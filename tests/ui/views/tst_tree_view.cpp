@@ -164,7 +164,7 @@ private slots:
         QVERIFY(textOf(*notification).startsWith("NodeDataChanged") &&
                 notification->state.startsWith("NodeDataChanged /a"));
         QVERIFY(thingsOf(called, HitKind::Packet).empty());
-        QCOMPARE(thingsOf(called, HitKind::ClientCallback).at(0)->key, notification->key);
+        QVERIFY(textOf(*thingsOf(called, HitKind::ClientCallback).at(0)).startsWith("NodeDataChanged"));
     }
 
     void theBandsTellWhoIsNotified() {

@@ -31,10 +31,10 @@ protected:
     /// The motion covers the events of `trace` from `first` on.
     static Motion motionBetween(const StageScene& before, const StageScene& after, const Trace& trace = Trace(),
                                 EventId first = 0) {
-        return {{std::make_shared<const StageScene>(before), first},
-                {},
-                {std::make_shared<const StageScene>(after), trace.size()},
-                trace};
+        const auto view = std::make_shared<const ClusterView>();
+        Trace earlier = trace;
+        earlier.moveTo(first, {});
+        return {{{view, earlier}, before}, {{view, trace}, after}, {}, {}};
     }
     static std::vector<const ShapeGroup*> thingsOf(const StageScene& scene, HitKind kind) {
         std::vector<const ShapeGroup*> things;

@@ -36,7 +36,7 @@ protected:
     void makeWindow(const QSize& size = {1366, 768}) {
         m_window = std::make_unique<MainWindow>(m_look);
         m_window->resize(size);
-        stage().setAnimated(false);
+        part<TwinStages>().setAnimated(false);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     }

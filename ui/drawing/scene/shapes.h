@@ -105,9 +105,9 @@ struct ShapeGroup {
     std::vector<Shape> shapes;
     QString key = {};              ///< the same thing in another scene has the same key; see Motion
     QPolygonF route = {};          ///< of a message: its lane, from the sender to the receiver
-    double flown = -1;             ///< of a message: the share of its flight time that has passed; -1 if it waits
     int queue = 0;                 ///< neighbors with the same number are cells of one queue, the first out first
     bool isBackdrop = false;       ///< no step dims it
+    bool givesWay = false;         ///< It is a remark on a lane, and hides while a message passes.
     bool isFocus = false;          ///< the step is about it
     double opacity = 1;            ///< less only while it fades
     std::shared_ptr<const Command> command = {};   ///< what a click carries out

@@ -169,7 +169,7 @@ const std::vector<Plan>& coursePlans() {
         QT_TRANSLATE_NOOP("Course", "10 minutes for a question from the class: what if S2 had crashed instead?")};
     // clang-format off
     static const std::vector<Plan> plans{
-        {QT_TRANSLATE_NOOP("Course", "The first hour: from nothing to locks"), 45,
+        {QT_TRANSLATE_NOOP("Course", "The first hour: from nothing to locks"), 40,
          {purpose, copies, lesson(5), lesson(6), lesson(1), lesson(4), lesson(8), lesson(11), lesson(14), lesson(16)}, "first-hour"},
         {QT_TRANSLATE_NOOP("Course", "The second hour: from ZAB to CAP"), 60,
          {story("zab"), story("election"), lesson(2), lesson(9), lesson(10), lesson(12), story("registry"), lesson(13), lesson(15), lesson(17), story("cap")}, "second-hour"},

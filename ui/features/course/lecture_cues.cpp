@@ -15,10 +15,7 @@ LectureCues lectureCuesAt(const Progress& progress) {
             cues.notes << lessonText(note->text);
         const Say* text = textOf(statement);
         if (!text) continue;
-        if (++texts == progress.beat + 1) {
-            cues.next = lessonText(text->text);
-            cues.isNextPlain = text->kind == Say::Kind::Sentence;
-        }
+        if (++texts == progress.beat + 1) cues.next = lessonText(text->text);
         if (texts == progress.beat + 2) cues.afterNext = lessonText(text->text);
     }
     return cues;

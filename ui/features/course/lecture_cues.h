@@ -12,7 +12,6 @@ namespace zab {
 struct LectureCues {
     QStringList notes;
     QString next, afterNext;
-    bool isNextPlain = false;  ///< `next` is neither a question nor its answer.
 };
 
 /// O(statements of the script).

@@ -402,13 +402,6 @@ std::vector<KeyMoment> ExportedRun::keyMoments(ExportRange range) {
     return moments;
 }
 
-std::vector<Batch> ExportedRun::every(ExportRange range, SimTime interval) {
-    std::vector<Batch> found;
-    for (SimTime time = range.from.time + interval; time < range.to.time; time += interval)
-        found.push_back(goTo({ask(SeekToTime{time}).view->step, time}));
-    return found;
-}
-
 std::vector<Batch> ExportedRun::steps(ExportRange range, StepSize size, std::size_t most, bool& isAll) {
     constexpr std::size_t kMostTried = 1000;
     std::vector<Batch> found;

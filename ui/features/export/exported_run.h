@@ -93,6 +93,8 @@ public:
 
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
+    /// The same as goTo(), with the keyframes of the way there.
+    const Batch& stepTo(RunPlace place) { return ask(SeekToPlace{place, true}); }
     const Batch& goBehind(EventId event) { return ask(SeekToEvent{event}); }
     /// The same as now(), with Batch::copyOfRun.
     const Batch& withCopyOfRun() { return ask(SendCopies{}); }
@@ -132,8 +134,6 @@ public:
     /// Returns a still for each step of that size in the range. If there are more than `most`, it picks that many
     /// evenly and sets `isAll` to false.
     std::vector<Batch> steps(ExportRange range, StepSize size, std::size_t most, bool& isAll);
-    /// Returns a still for each `interval` of the range.
-    std::vector<Batch> every(ExportRange range, SimTime interval);
 
     /// Returns the problems so far, such as a failed line, or a run that differs from the saved one.
     const std::vector<BranchFailure>& remarks() const { return m_branches.failures; }

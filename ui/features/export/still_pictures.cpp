@@ -7,6 +7,7 @@
 #include "ui/drawing/scene/text_fit.h"
 #include "ui/features/export/word_band.h"
 #include "ui/views/followed_path.h"
+#include "ui/views/motion/motion.h"
 #include "ui/views/sequence/sequence_strokes.h"
 #include "ui/views/timeline/timeline_scene.h"
 #include "ui/views/views.h"
@@ -40,7 +41,6 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.differences = still.differences;
     options.highlights = still.progress.highlights;
     options.isFile = true;
-    options.isInsideStep = look.isInsideStep;
     if (!look.showsEverything && !(look.view && look.view->showsEverything)) options.details = still.progress.details;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
     if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
@@ -73,6 +73,7 @@ Picture terminalPicture(const Batch& still, const Look& look, double width) {
 
 Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF size) {
     StageOptions options = optionsOfStill(still, look);
+    if (look.stepStart) options = optionsInsideStep(optionsOfStill(*look.stepStart, look), options);
     if (kind == ViewKind::Sequence) options.selected = {};
     const auto viewOf = [&](QSizeF room) {
         return pictureOf(buildView(kind, *still.view, still.trace, options, look.onScreen(), room), look.theme);

@@ -10,12 +10,12 @@ namespace zab {
 
 struct Look {
     Theme theme = Theme::light();
-    QSize size{1280, 720};            ///< of the stage
-    int screenHeight = 720;           ///< Text in projector mode is sized for this screen height.
-    std::optional<ViewState> view{};  ///< Without a value, the view is as it is when a lesson opens.
-    std::optional<ViewKind> kind{};   ///< from --view
-    bool showsEverything = false;     ///< from --everything
-    bool isInsideStep = false;        ///< See StageOptions::isInsideStep.
+    QSize size{1280, 720};             ///< of the stage
+    int screenHeight = 720;            ///< Text in projector mode is sized for this screen height.
+    std::optional<ViewState> view{};   ///< Without a value, the view is as it is when a lesson opens.
+    std::optional<ViewKind> kind{};    ///< from --view
+    bool showsEverything = false;      ///< from --everything
+    const Batch* stepStart = nullptr;  ///< The picture is inside the step that has begun there.
 
     /// The view that was asked for, or the one that the user chose in the window, or the run's own.
     ViewKind kindAt(const Batch& still) const;

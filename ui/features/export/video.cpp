@@ -2,57 +2,66 @@
 #include "ui/features/export/video.h"
 
 #include "engine/core/files/files.h"
-#include "engine/runs/playback/pacing.h"
 #include "engine/runs/playback/told_step.h"
 #include "ui/drawing/paint/stage_painter.h"
 #include "ui/features/export/gif_writer.h"
-#include "ui/views/motion/flow.h"
 #include "ui/views/motion/motion.h"
+#include "ui/words/narration/reading_time.h"
 
 #include <QBuffer>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
-#include <cmath>
-
 namespace zab {
 namespace {
 
-constexpr int kVideoFrameMs = 70, kShortestCaptionMs = kShortestCaptionUs / 1000;
+constexpr int kVideoFrameMs = 70;
 
 bool hasOwnWords(const Batch& still) { return isAtText(still) || !noteOf(still).isEmpty(); }
 
 int readingMsOf(const Batch& still) {
-    constexpr int kGlanceMs = 1040, kLongestMs = 8000, kMsPerByte = 50, kThinkingMs = 4000;
-    const auto bytes = static_cast<int>((sentenceOf(still) + noteOf(still)).toUtf8().size());
-    if (!hasOwnWords(still)) return std::max(kShortestCaptionMs, bytes * kMsPerByte / 2);
-    return std::clamp(kGlanceMs + bytes * kMsPerByte, kShortestCaptionMs, kLongestMs) +
-           (still.progress.asks ? kThinkingMs : 0);
+    constexpr int kThinkingMs = 4000;
+    return readingTimeMs(sentenceOf(still) + u' ' + noteOf(still)) + (still.progress.asks ? kThinkingMs : 0);
 }
 
-std::shared_ptr<const StageScene> sceneOfStill(const Batch& still, const Look& look) {
+StageScene sceneOfStill(const Batch& still, const Look& look) {
     Picture picture = stagePicture(still, look);
     // The trace tells nothing of the compared run's messages, so those only glide.
     for (ShapeGroup& thing : picture.groups)
         if (thing.key.endsWith(QLatin1String("@B"))) thing.target = {};
-    return std::make_shared<const StageScene>(StageScene{picture.size, picture.scale, std::move(picture.groups)});
+    return {picture.size, picture.scale, std::move(picture.groups)};
 }
 
-Motion motionBetween(const Batch& from, const Still& shown, const Batch& to, const Still& goal, Look look) {
+Motion motionOfVideo(const Batch& from, const Still& shown, const Batch& to, const Still& goal, Look look) {
     const bool changesView = look.kindAt(from) != look.kindAt(to);
     look.kind = look.kindAt(to);
-    look.isInsideStep = true;
+    look.stepStart = &from;
     const auto build = [&](const Keyframe& point) {
         Batch inside = to;
         inside.view = point.view;
         inside.trace = point.trace;
-        return *sceneOfStill(inside, look);
+        return sceneOfStill(inside, look);
     };
-    std::vector<Still> stills;
-    if (!to.beside) stills = stillsInside({from.view, from.trace}, to.view->step, to.movement.keyframes, build);
-    if (!stills.empty()) stills.front().isOtherView = changesView;
-    return {shown, std::move(stills), goal, to.trace};
+    // Only the shown run has keyframes, so a compared run would be ahead of it in each of them.
+    return {shown, goal, to.beside ? Movement() : to.movement, build, changesView};
+}
+
+/// The writes of traffic need no captions, and nobody wants to watch hundreds of them in slow motion.
+void hurryThroughTraffic(std::vector<Batch>& stills) {
+    constexpr double kMostAtNormalSpeed = 20;
+    const auto isRoutine = [](const Batch& still) {
+        const StepSubject& step = still.view->subject;
+        return still.view->traffic.isOn && step.isOfLoad && !hasOwnWords(still);
+    };
+    const double speed =
+        std::max(1.0, static_cast<double>(std::ranges::count_if(stills, isRoutine)) / kMostAtNormalSpeed);
+    for (std::size_t i = 1; i < stills.size(); ++i) {
+        if (!isRoutine(stills[i])) continue;
+        stills[i].movement.speed = speed;
+        stills[i].progress.told = stills[i - 1].progress.told.value_or(stills[i - 1].view->subject);
+        stills[i].progress.result = stills[i - 1].progress.result;
+    }
 }
 
 /// As in Play, the lesser steps of a write keep the caption of the one before.
@@ -67,38 +76,26 @@ void shareCaptions(std::vector<Batch>& stills) {
 }  // namespace
 
 Video::Video(ExportedRun& exportedRun, ExportRange range, Look look) : m_look(std::move(look)) {
-    const std::vector<RunPlace> stops = exportedRun.stops(range);
-    m_isTimed = std::ranges::any_of(stops, [&](RunPlace stop) { return exportedRun.goTo(stop).view->traffic.isOn; });
-    if (m_isTimed) takeStillsByTime(exportedRun, range, stops);
-    else takeStillsBySteps(exportedRun, range, stops);
+    takeStills(exportedRun, range);
     double words = 0;
     for (const Batch& still : m_stills) words = std::max(words, wordsPicture(still, m_look, 2).size.height());
     m_size = QSize(m_look.size.width() + 1, m_look.size.height() + static_cast<int>(words) + 1);
     m_size -= QSize(m_size.width() % 2, m_size.height() % 2);  // a video has its colours for two pixels at once
 }
 
-void Video::takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops) {
-    const SimTime usual = msec(std::llround(kVideoFrameMs * kTrafficSpeed));
-    const SimTime interval =
-        std::max(usual, usec((range.to.time - range.from.time).us / std::int64_t{2 * kMostStills}));
-    m_isWhole = interval == usual && stops.back().step == range.to.step;
-    for (std::size_t i = 0; i < stops.size(); ++i) {
-        m_stills.push_back(exportedRun.goTo(stops[i]));
-        if (i + 1 == stops.size()) break;
-        for (Batch& still : exportedRun.every({stops[i], stops[i + 1]}, interval)) m_stills.push_back(std::move(still));
-    }
-}
-
-void Video::takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops) {
+void Video::takeStills(ExportedRun& exportedRun, ExportRange range) {
+    const std::vector<RunPlace> stops = exportedRun.stops(range);
     m_isWhole = stops.back().step == range.to.step;
     const std::size_t each = std::max<std::size_t>(kMostStills / stops.size(), 40);
-    for (std::size_t i = 0; i < stops.size(); ++i) {
-        m_stills.push_back(exportedRun.goTo(stops[i]));
-        if (i + 1 == stops.size()) break;
-        for (Batch& still : exportedRun.steps({stops[i], stops[i + 1]}, StepSize::Normal, each, m_isWhole))
+    m_stills.push_back(exportedRun.goTo(stops.front()));
+    for (std::size_t i = 1; i < stops.size(); ++i) {
+        for (Batch& still : exportedRun.steps({stops[i - 1], stops[i]}, StepSize::Normal, each, m_isWhole))
             m_stills.push_back(std::move(still));
+        exportedRun.goTo(placeOf(m_stills.back()));
+        m_stills.push_back(exportedRun.stepTo(stops[i]));
     }
     shareCaptions(m_stills);
+    hurryThroughTraffic(m_stills);
 }
 
 bool Video::play(const Pulse& pulse, const std::function<bool(const QImage&, int)>& take) const {
@@ -113,35 +110,35 @@ bool Video::play(const Pulse& pulse, const std::function<bool(const QImage&, int
         unreadMs -= ms;
         return take(imageOf(picture, 1, painter), ms);
     };
-    Still shown;
-    for (std::size_t i = 0; i < m_stills.size(); ++i) {
-        const Batch& still = m_stills[i];
-        const Batch* next = i + 1 < m_stills.size() ? &m_stills[i + 1] : nullptr;
-        const bool isNewPlace = i == 0 || still.view->step != m_stills[i - 1].view->step;
-        // Traffic does not wait for a step's caption, so one that comes too soon is left out.
-        if (const QString own = sentenceOf(still) + noteOf(still); i == 0 || (own != sentence && unreadMs <= 0)) {
-            sentence = own;
-            words = wordsPicture(still, m_look, 2);
-            unreadMs = readingMsOf(still);
+    const auto tell = [&](const Batch& still) {
+        sentence = sentenceOf(still) + noteOf(still);
+        words = wordsPicture(still, m_look, 2);
+        unreadMs = readingMsOf(still);
+    };
+    const auto stillOf = [this](const Batch& still) {
+        return Still({still.view, still.trace}, sceneOfStill(still, m_look));
+    };
+    // A GIF counts its delays in hundredths of a second.
+    const auto restOn = [&](const Still& still, int ms) { return ms <= 0 || show(still.scene(), (ms + 9) / 10 * 10); };
+    Still shown = stillOf(m_stills.front());
+    tell(m_stills.front());
+    for (std::size_t i = 1; i < m_stills.size(); ++i) {
+        const Batch &before = m_stills[i - 1], &still = m_stills[i];
+        const Still goal = stillOf(still);
+        const Motion motion = motionOfVideo(before, shown, still, goal, m_look);
+        bool isUntold = sentenceOf(still) + noteOf(still) != sentence;
+        const int arrivalMs = static_cast<int>(motion.arrivalMs());
+        int restMs = isUntold ? unreadMs - arrivalMs : 0;
+        if (hasOwnWords(before)) restMs = unreadMs;
+        if (!restOn(shown, restMs)) return false;
+        for (int ms = kVideoFrameMs; ms < motion.durationMs() + kVideoFrameMs || isUntold; ms += kVideoFrameMs) {
+            if (ms >= motion.arrivalMs() && unreadMs <= 0 && std::exchange(isUntold, false)) tell(still);
+            if (!show(motion.frameAt(ms), kVideoFrameMs)) return false;
         }
-        const Still goal{sceneOfStill(still, m_look), still.trace.size()};
-        if (i > 0 && !m_isTimed) {
-            const Motion motion = motionBetween(m_stills[i - 1], shown, still, goal, m_look);
-            for (int ms = kVideoFrameMs; ms < motion.durationMs(); ms += kVideoFrameMs)
-                if (!show(motion.frameAt(ms), kVideoFrameMs)) return false;
-        }
-        const bool isLastOfWords = !next || sentenceOf(*next) + noteOf(*next) != sentence;
-        const bool mustWait = !m_isTimed || !next || i + 2 == m_stills.size() || hasOwnWords(*next);
-        const bool rests = (isLastOfWords && mustWait) || (isNewPlace && hasOwnWords(still));
-        const int leastMs = m_isTimed ? kVideoFrameMs : 2 * kVideoFrameMs;
-        const bool isInFlight = m_isTimed && !rests && !still.beside;
-        if (!show(isInFlight ? withMessagesInFlight(*goal.scene) : *goal.scene,
-                  rests ? std::max(leastMs, unreadMs + 9) / 10 * 10 : leastMs))
-            return false;
         shown = goal;
         if (!pulse(static_cast<double>(i + 1) / static_cast<double>(m_stills.size()))) return false;
     }
-    return true;
+    return restOn(shown, std::max(unreadMs, kVideoFrameMs));
 }
 
 Made Video::gif(const Pulse& pulse) const {

@@ -25,8 +25,7 @@ public:
     Made webm(const Pulse& pulse) const;
 
 private:
-    void takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
-    void takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
+    void takeStills(ExportedRun& exportedRun, ExportRange range);
     /// Passes each frame and its duration to `take`. Returns false as soon as `take` or `pulse` does.
     bool play(const Pulse& pulse, const std::function<bool(const QImage&, int milliseconds)>& take) const;
 
@@ -34,7 +33,6 @@ private:
     std::vector<Batch> m_stills;
     QSize m_size;
     bool m_isWhole = true;
-    bool m_isTimed = false;  ///< traffic is shown at the pace of Play, not step by step
 };
 
 }  // namespace zab

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/all/all_view.h"
 
-#include "engine/runs/playback/pacing.h"
 #include "engine/simulator/lab/view_voting.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/election/election_view.h"
@@ -14,16 +13,14 @@ namespace zab {
 namespace {
 
 void drawTrafficPace(Canvas& canvas, const ViewInput& in, const QRectF& line) {
-    static_assert(kTrafficSpeed == 0.5, "The texts below name the speed.");
     const QString delay = durationText(in.cluster.traffic.delay);
     canvas.begin({});
-    canvas.text(
-        line,
-        {ViewText::tr("Slowed down: packets between servers take about %1, and 1× is half of real time.").arg(delay),
-         ViewText::tr("Slowed down: %1 per packet, and 1× is half of real time.").arg(delay),
-         ViewText::tr("%1 per packet, half speed").arg(delay),
-         {}},
-        softType(canvas, TextSize::Small, Qt::AlignRight));
+    canvas.text(line,
+                {ViewText::tr("Slowed down: packets between servers take about %1.").arg(delay),
+                 ViewText::tr("Slowed down: %1 per packet.").arg(delay),
+                 ViewText::tr("%1 per packet").arg(delay),
+                 {}},
+                softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
 /// A quorum can elect while a leader that it cannot reach still leads. Fewer servers only ask who leads.

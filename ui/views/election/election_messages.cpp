@@ -90,7 +90,8 @@ public:
             if (&packet == example) continue;
             // Each sender's votes are at their own distance, or all would form one stripe.
             const double rank = (packet.from.value - 1.0) / static_cast<double>(m_in.cluster.servers.size());
-            const double front = 0.86 - (count > kMostLines ? 0.7 : 0.45) * rank;
+            const double reached = shareOfLane(packet, m_in.cluster.now, 0.92);
+            const double front = reached + 0.5 * (0.92 - reached) * (0.7 - rank);
             const double share = std::max(0.08, front - 1.3 * place / way.length());
             const QPointF center = way.pointAt(share),
                           along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
@@ -98,7 +99,7 @@ public:
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
             if (m_in.isPlain()) {
                 drawNamedVote(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
-                              way.pointAt(std::max(0.1, 0.8 - 3.2 * place / way.length())));
+                              way.pointAt(std::max(0.1, 0.9 * reached - 3.2 * place / way.length())));
                 continue;
             }
             beginMessage(m_canvas, m_in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
@@ -132,6 +133,7 @@ public:
             if (pill.isNull()) continue;
             labeled.insert(vote.leader);
             m_canvas.begin(keyOf("handled", arrival->id), {.kind = HitKind::Decision, .event = arrival->id}, pill);
+            m_canvas.givesWay();
             m_canvas.describe(words, ViewText::tr("from %1 to %2")
                                          .arg(actorText(arrival->peer, m_in.cluster.myIds),
                                               actorText(arrival->actor, m_in.cluster.myIds)));
@@ -160,9 +162,11 @@ public:
             QStringList names;
             for (const PacketView* packet : packets) names << recoveryPacketWords(m_in, packet->type);
             const QString words = widthOf(listText(names)) + 3 <= m_zone.width ? listText(names) : names.front();
-            const double aside = widthOf(words) / 2 + 1.2;
-            const QRectF pill = takePlace(words, way.pointAt(isToLeader ? std::min(0.5, aside / m_zone.width)
-                                                                        : std::max(0.5, 1 - aside / m_zone.width)));
+            const double nearLearner = std::min(0.45, (widthOf(words) / 2 + 1.2) / m_zone.width);
+            const double stretch = std::min(0.3, 1 - 2 * nearLearner);
+            const double start = isToLeader ? nearLearner : 1 - nearLearner - stretch;
+            const QRectF pill =
+                takePlace(words, way.pointAt(start + stretch * shareOfWay(*packets.front(), m_in.cluster.now)));
             if (pill.isNull()) continue;
             beginMessage(m_canvas, m_in, *packets.front(), pill);
             m_canvas.travels(way.p1(), way.p2());
@@ -260,8 +264,7 @@ void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& ros
     if (!hasVotes) exchange.drawLinksToLeaders();
     else if (!in.isPlain()) exchange.drawSentVotes(arrivals);
     // Beside the votes that have decided a step, a swarm of others would say nothing.
-    if (arrivals.empty() || in.options.stepByVote || in.options.isInsideStep || in.cluster.playing)
-        exchange.drawVotesInFlight(!arrivals.empty());
+    if (arrivals.empty() || in.options.stepByVote || in.isPassing()) exchange.drawVotesInFlight(!arrivals.empty());
     exchange.drawDecisiveVotes(arrivals, race.decides == VoteComparison::Field::Epoch);
     if (in.shows(Detail::Sync)) exchange.drawRecovery();
 }

@@ -119,7 +119,7 @@ void Canvas::travels(const QPolygonF& route) {
     for (QPointF& point : m_scene.things.back().route) point *= m_em;
 }
 
-void Canvas::hasFlown(double share) { m_scene.things.back().flown = share; }
+void Canvas::givesWay() { m_scene.things.back().givesWay = true; }
 
 void Canvas::queuesIn(int queue) { m_scene.things.back().queue = queue; }
 

@@ -95,8 +95,8 @@ public:
     /// The thing comes from the start of this route when it appears, and goes to its end when it disappears.
     void travels(const QPolygonF& route);
     void travels(QPointF from, QPointF to) { travels(QPolygonF{from, to}); }
-    /// The thing is a message, and that share of its flight time has passed.
-    void hasFlown(double share);
+    /// See ShapeGroup::givesWay.
+    void givesWay();
     /// Makes the current thing a cell of `queue`. In an animation, it never passes the cell that was drawn before it.
     void queuesIn(int queue);
     /// Makes the current thing respond to clicks near `path`.

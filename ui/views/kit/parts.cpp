@@ -272,13 +272,14 @@ double shareOfWay(const PacketView& packet, SimTime now) {
         1.0);
 }
 
+double shareOfLane(const PacketView& packet, SimTime now, double last) {
+    constexpr double kFirst = 0.3;
+    return kFirst + (last - kFirst) * shareOfWay(packet, now);
+}
+
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds) {
     canvas.begin(keyOf("message", static_cast<std::int64_t>(packet.sequence)),
                  {.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event}, bounds);
-    // While time flows, a packet that is this quick would only flash, so it counts as arrived.
-    constexpr SimTime kShortestSeen = msec(20);
-    if (!packet.held)
-        canvas.hasFlown(packet.due - packet.departs < kShortestSeen ? 1 : shareOfWay(packet, in.cluster.now));
     if (canvas.hasWords())
         canvas.describe(packetName(packet, in.cluster.myIds), packetState(packet, in.cluster.now, in.cluster.myIds));
 }

@@ -2,8 +2,8 @@
 // What several views draw, so that a server, a client or a log entry looks and acts the same in all of them.
 #pragma once
 
+#include "ui/drawing/scene/keys.h"
 #include "ui/views/kit/canvas.h"
-#include "ui/views/kit/keys.h"
 #include "ui/views/kit/view_input.h"
 
 #include <QCoreApplication>
@@ -68,6 +68,9 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
 
 /// How far a message has come, from 0 to 1.
 double shareOfWay(const PacketView& packet, SimTime now);
+/// Returns where a still picture has the message: well on its way at first, and at the share `last` of its lane when it
+/// is about to arrive. Every view places its messages by this, so they advance from each picture to the next.
+double shareOfLane(const PacketView& packet, SimTime now, double last = 0.85);
 /// Starts the thing for a message, with its menu and its accessible name.
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
 bool isPing(const PacketView& packet);

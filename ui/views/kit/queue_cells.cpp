@@ -34,6 +34,12 @@ QString chipWords(const ViewInput& in, const PacketView& packet) {
     return brief.front() + shownWriteName(in, packet.zxid);
 }
 
+double widthOfCells(std::span<const QueueCellWords> cells) {
+    double width = -kCellGap;
+    for (const QueueCellWords& cell : cells) width += cell.width + kCellGap;
+    return width;
+}
+
 struct QueuePlan {
     std::vector<QueueCellWords> cells{};  ///< of the first messages
     int rows = 1;
@@ -47,11 +53,6 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
     const QSizeF room = lane.rect.size();
     constexpr std::size_t kMostCells = 24, kLeastForOrder = 3;
     messages = messages.first(std::min(messages.size(), kMostCells));
-    const auto widthOf = [](std::span<const QueueCellWords> cells) {
-        double width = -kCellGap;
-        for (const QueueCellWords& cell : cells) width += cell.width + kCellGap;
-        return width;
-    };
     QueuePlan plan{.rowHeight = room.height()};
     for (const PacketView* packet : messages) {
         const bool isPhrase = in.isPlain() && (!in.shows(Detail::Packets) || packet->type == MessageType::Request);
@@ -63,32 +64,45 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
     const std::size_t wanted = in.isPlain() ? spokenOf : std::min(messages.size(), kLeastForOrder);
     const bool mayShorten = canvas.isNarrow() || in.isPlain();
     const bool isCrowded =
-        messages.size() >= 2 && mayShorten && widthOf(std::span(plan.cells).first(wanted)) > room.width();
+        messages.size() >= 2 && mayShorten && widthOfCells(std::span(plan.cells).first(wanted)) > room.width();
     // Under traffic, several messages pass through a queue at once, and each needs room to move.
-    const bool isBusy =
-        in.cluster.playing && in.cluster.traffic.isOn && !lane.isWire && room.width() < kLeastForBusyNames;
+    const bool isBusy = in.cluster.traffic.isOn && !lane.isWire && room.width() < kLeastForBusyNames;
     if (!isCrowded && !isBusy) return plan;
     for (std::size_t i = 0; i < messages.size(); ++i) {
         const QString words = chipWords(in, *messages[i]);
         plan.cells[i] = {words, {}, canvas.widthOf(words, kQueueCellName) + 0.45};
     }
-    if (widthOf(plan.cells) > room.width() && room.height() >= 2.4) {
+    if (widthOfCells(plan.cells) > room.width() && room.height() >= 2.4 && !isBusy) {
         plan.rows = 2;
         plan.rowHeight = (room.height() - kCellGap) / 2;
     }
     return plan;
 }
 
-/// Cells on two rows cannot push each other along.
-void joinQueue(Canvas& canvas, const PacketView& packet, const QueueLane& lane, bool isOneRow) {
+QString wordsForRestOfQueue(qulonglong count) { return ViewText::tr("%1 more").arg(count); }
+
+/// Returns the room that a single row has left, after the cells that fit and the one that counts the rest.
+double slackOfQueue(const Canvas& canvas, const QueuePlan& plan, std::size_t rest, double room, double forRest) {
+    for (const QueueCellWords& cell : plan.cells) {
+        if (cell.width > room - (rest > 1 ? forRest + kCellGap : 0)) break;
+        room -= cell.width + kCellGap;
+        --rest;
+    }
+    if (rest >= plan.cells.size()) return 0;
+    return std::max(0.0,
+                    room - (rest > 0 ? canvas.widthOf(wordsForRestOfQueue(rest), kQueueCellName) + 0.8 : 0) - 0.01);
+}
+
+/// Only the cells of one row push each other along.
+void joinQueue(Canvas& canvas, const PacketView& packet, const QueueLane& lane, int row) {
     canvas.travels(lane.sender, lane.receiver);
-    if (isOneRow) canvas.queuesIn(packet.from.value * (kMaxServers + 1) + packet.to.value);
+    canvas.queuesIn(2 * (packet.from.value * (kMaxServers + 1) + packet.to.value) + row);
 }
 
 void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QueueLane& lane,
-                   const QueueCellWords& words, const QRectF& cell, bool isOneRow) {
+                   const QueueCellWords& words, const QRectF& cell, int row) {
     beginMessage(canvas, in, packet, cell);
-    joinQueue(canvas, packet, lane, isOneRow);
+    joinQueue(canvas, packet, lane, row);
     if (isFocusedMessage(in, packet)) canvas.focus();
     canvas.box(cell, toneOf(canvas, in, packet), Edge::Thin, lane.isWire ? std::min(0.9, cell.height() / 2) : 0.35);
     if (words.second.isEmpty()) {
@@ -140,22 +154,32 @@ QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<con
     };
     auto rest = static_cast<qulonglong>(messages.size());
     const double forRest = canvas.widthOf(QStringLiteral("+%1").arg(rest), kQueueCellName) + 0.7;
+    const double slack = plan.rows == 1 ? slackOfQueue(canvas, plan, messages.size(), room.width(), forRest) : 0;
+    QRectF ahead;
+    double lag = 0;
     for (std::size_t i = 0; i < plan.cells.size(); ++i, --rest) {
         const QueueCellWords& words = plan.cells[i];
+        const double ownLag = slack * (1 - shareOfLane(*messages[i], in.cluster.now, lane.isWire ? 0.95 : 1));
+        if (ownLag > lag) {
+            const QRectF gap = take(ownLag - lag - kCellGap);
+            lag = ownLag;
+            if (i == 0) ahead = gap;
+        }
         if (words.width > room.width() && rowsLeft > 0 && i > 0) {
             --rowsLeft;
             room = lineOf(lane.rect, room.bottom() + kCellGap - lane.rect.top(), plan.rowHeight);
         }
         const double most = room.width() - (rest > 1 && rowsLeft == 0 ? forRest + kCellGap : 0);
         if (words.width > most && i > 0) break;
-        drawQueueCell(canvas, in, *messages[i], lane, words, take(std::min(words.width, most)), plan.rows == 1);
+        drawQueueCell(canvas, in, *messages[i], lane, words, take(std::min(words.width, most)), rowsLeft);
     }
-    if (rest == 0) return room;
-    const QString more = ViewText::tr("%1 more").arg(rest);
+    if (rest == 0) return ahead.width() > room.width() ? ahead : room;
+    const QString more = wordsForRestOfQueue(rest);
     const QRectF cell = take(std::min(room.width(), canvas.widthOf(more, kQueueCellName) + 0.8));
     canvas.begin(key, {}, cell);
     canvas.describe(more);
-    joinQueue(canvas, *messages.front(), lane, plan.rows == 1);
+    canvas.givesWay();
+    joinQueue(canvas, *messages.front(), lane, rowsLeft);
     canvas.box(cell, canvas.plain(), Edge::Dashed, 0.35);
     canvas.text(cell.adjusted(0.15, 0, -0.15, 0), {more, QStringLiteral("+%1").arg(rest)}, kQueueCellName);
     return room;

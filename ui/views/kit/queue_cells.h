@@ -6,8 +6,8 @@
 
 namespace zab {
 
-/// The place of a queue. Its cells line up at the end where they leave, and have two lines if the lane is at least 2.3
-/// em high.
+/// The place of a queue. Its cells advance through the room that they leave free, and have two lines if the lane is at
+/// least 2.3 em high.
 struct QueueLane {
     QRectF rect;
     bool flowsRight = true;
@@ -21,8 +21,8 @@ bool isFocusedMessage(const ViewInput& in, const PacketView& packet);
 /// Returns the messages that are sent but not yet received, in order of arrival. Votes use another connection.
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to);
 
-/// Draws as many messages as fit. A last cell, which gets `key`, counts the rest. Returns the
-/// room that is left.
+/// Draws as many messages as fit. A last cell, which gets `key`, counts the rest. Returns the larger of the two rooms
+/// that are left, ahead of the cells and behind them.
 QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<const PacketView*>& messages,
                       const QueueLane& lane, const QString& key);
 

@@ -21,6 +21,8 @@ struct ViewInput {
     bool shows(Detail detail) const { return options.details.has(detail); }
     /// A lesson has named its details, so the picture has only what those need.
     bool isPlain() const { return !options.details.isEverything(); }
+    /// The picture is only passed through, so it has the messages that would crowd one at rest.
+    bool isPassing() const { return options.isInsideStep || cluster.playing; }
     /// The picture has buttons besides those that turn something off or on.
     bool hasButtons() const { return options.powerButtons && !options.isQuiet; }
     /// nullptr if there is none.

@@ -88,24 +88,36 @@ void drawLockWatch(Canvas& canvas, const LockPicture& picture, const LockLink& l
                 {TextSize::Small, FontRole::Strong, Qt::AlignLeft, color});
 }
 
-void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygonF& way, bool isInFlight) {
+void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygonF& way, ClientId client) {
     const RecipeWake& wake = picture.recipe.wake;
+    const ClusterView& cluster = picture.in.cluster;
+    const auto packet = std::ranges::find_if(cluster.packets, [&](const PacketView& one) {
+        return one.to == ActorId(client) && one.watchPath == wake.path;
+    });
+    const bool isInFlight = packet != cluster.packets.end();
     QString words = shownEventWord(picture.in, watchEventName(wake.type));
     if (wake.notified.size() > 1) words = QStringLiteral("%1 × %2").arg(wake.notified.size()).arg(words);
     const Type type{TextSize::Small, FontRole::MonoStrong, Qt::AlignHCenter};
     QRectF pill(0, 0, canvas.widthOf(words, type) + 1.1, kLockPillHeight);
     // Once it has arrived, it is as near to its client as the band allows. On a phone, the watches need that place.
     const double arrived = canvas.isNarrow() ? 0.45 : std::max(0.45, 1 - kLockPillHeight / lockBandHeight(picture));
-    if (way.size() == 2) pill.moveCenter(QLineF(way[0], way[1]).pointAt(isInFlight ? 0.3 : arrived));
+    const double share = isInFlight ? arrived * shareOfLane(*packet, cluster.now) : arrived;
+    if (way.size() == 2) pill.moveCenter(QLineF(way[0], way[1]).pointAt(share));
     else pill.moveCenter(way[1] + QPointF(pill.width() / 2 - 1, 0));
     const LockLink& last = picture.line.notifications.back();
     if (last.client > last.znode && std::ranges::count(picture.line.watches, last.znode, &LockLink::znode) > 0)
         pill.moveLeft(lockColumnX(picture, last.znode, 0.7) + 0.7);  // clear of the watches' arrow
     pill.moveLeft(std::max(picture.znodes.left(), std::min(pill.left(), picture.znodes.right() - pill.width())));
-    canvas.begin(keyOf("lock wake", wake.path), {}, pill);
-    canvas.travels(way);
+    if (isInFlight) {
+        beginMessage(canvas, picture.in, *packet, pill);
+        canvas.travels(way.size() == 2 ? QPolygonF{way[0], QLineF(way[0], way[1]).pointAt(arrived)} : way);
+    } else {
+        canvas.begin(keys::lockWake(), {}, pill);
+    }
     if (picture.isFocusOnWake()) canvas.focus();
-    canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, kLockPillHeight / 2);
+    // Once it has arrived, it only says why its client has woken up.
+    const Tone tone = isInFlight ? canvas.solid(Ink::Looking, Ink::OnLooking) : canvas.tinted(Ink::Looking);
+    canvas.box(pill, tone, Edge::Thin, kLockPillHeight / 2);
     canvas.text(pill, {words}, type);
 }
 
@@ -124,7 +136,8 @@ void drawLockArrows(Canvas& canvas, const LockPicture& picture) {
     }
     for (const LockLink& link : picture.line.watches) drawLockWatch(canvas, picture, link);
     if (!notifications.empty())
-        drawLockWakePill(canvas, picture, wayOf(notifications.front()), notifications.front().isInFlight);
+        drawLockWakePill(canvas, picture, wayOf(notifications.front()),
+                         picture.line.columns[notifications.front().client].client);
 }
 
 }  // namespace zab

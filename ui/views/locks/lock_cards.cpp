@@ -49,7 +49,9 @@ QString noteOfLockPart(const ViewInput& in, const RecipeView& recipe, const Reci
     return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);
 }
 
-void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status, const QString& note) {
+/// If `placeOfKey` is empty, it gets the place of the plate's key, which is then left to the caller.
+void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status, const QString& note,
+                   std::optional<QPointF>* placeOfKey = nullptr) {
     canvas.box(plate, status.plate, Edge::Thin, 0.4);
     const bool hasNote = !note.isEmpty() && plate.height() >= 2.5;
     QRectF line = lineOf(plate, hasNote ? 0.1 : 0, plate.height() * (hasNote ? 0.52 : 1), 0.2);
@@ -60,12 +62,14 @@ void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status
     if (!fits(status.full)) type.size = TextSize::Small;
     const bool fitsAlone = canvas.widthOf(status.full, type) <= line.width();
     // The eye follows the key from one holder to the next, so the longer words give way to it.
-    const bool crowdsKey = QLatin1String(status.icon) == QLatin1String("key") && !fits(status.full);
+    const bool hasKey = QLatin1String(status.icon) == QLatin1String("key"), crowdsKey = hasKey && !fits(status.full);
     const QString& words = (fitsAlone && !crowdsKey) || status.brief.isEmpty() ? status.full : status.brief;
     if (status.icon && fits(words)) {
         line.setLeft(line.left() + iconRoom);
         const double left = line.center().x() - canvas.widthOf(words, type) / 2;
-        canvas.icon({left - 0.95, line.center().y()}, 1.25, status.icon, status.plate.text);
+        const QPointF place(left - 0.95, line.center().y());
+        if (hasKey && placeOfKey && !*placeOfKey) *placeOfKey = place;
+        else canvas.icon(place, 1.25, status.icon, status.plate.text);
     }
     canvas.userText(line, words, type);
     if (hasNote)
@@ -111,7 +115,7 @@ void drawLockButton(Canvas& canvas, const LockPicture& picture, const RecipePart
 
 /// Two things share the card: the client, which the kit rings as evidence, and on top its part, which is clicked.
 void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& column, const ClientView& client,
-                  const QRectF& card) {
+                  const QRectF& card, std::optional<QPointF>& placeOfKey) {
     const ViewInput& in = picture.in;
     const RecipeView& recipe = picture.recipe;
     const LockStatus status = statusInLock(canvas, recipe, column, client);
@@ -144,12 +148,13 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     drawCountdownOn(canvas, in, client.id, card, forCountdown);
 
     const HitTarget target{.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path};
-    canvas.begin(keys::lockPart(client.id), column.part ? target : HitTarget(),
+    canvas.begin(keyOf("lock part", client.id.value), column.part ? target : HitTarget(),
                  card.adjusted(0, 0.1, 0, 0));  // with another middle, arrow keys go from part to part
     if (canvas.hasWords() && column.part)
         canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, *column.part));
-    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(in, recipe, *column.part) : QString());
+    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(in, recipe, *column.part) : QString(),
+                  &placeOfKey);
     if (!obeys) return;
     drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
     if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
@@ -177,6 +182,24 @@ void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn
                 {TextSize::Small, FontRole::Body, Qt::AlignRight});
     drawLockPlate(canvas, lineOf(card, 2.1, card.height() - 2.5, 0.4), status,
                   isFirst ? ViewText::tr("inferred from its place") : QString());
+}
+
+/// The lowest znode has the lock even before its owner knows, so the key lies there until a client holds it.
+void drawLockKey(Canvas& canvas, const LockPicture& picture, std::optional<QPointF> onCard) {
+    constexpr double kRadius = 0.75;
+    const std::vector<LockColumn>& columns = picture.line.columns;
+    const auto first = std::ranges::find_if(columns, &LockColumn::exists);
+    const bool isOnZnode = !onCard && first != columns.end() && isChain(picture.recipe.kind) &&
+                           !first->is(RecipeState::Holding) && !picture.in.cluster.isReal();
+    // On a phone, a notification needs the room below the znodes.
+    if (!onCard && (!isOnZnode || (canvas.isNarrow() && !picture.line.notifications.empty()))) return;
+    const auto column = static_cast<std::size_t>(first - columns.begin());
+    const QPointF center =
+        onCard ? *onCard : QPointF(picture.znode(column).center().x(), picture.znodes.bottom() + 0.45);
+    const Tone tone = canvas.solid(Ink::LeadingText, Ink::Surface);
+    canvas.begin(keyOf("lock key"), {}, {center - QPointF(kRadius, kRadius), QSizeF(2, 2) * kRadius});
+    canvas.circle(center, kRadius, tone, Edge::Thin);
+    canvas.icon(center, 1.25, "key", tone.text);
 }
 
 void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int count, const QString& what) {
@@ -238,8 +261,8 @@ void drawLockRow(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, 
     const ClientView& client = *clientIn(in.cluster, column.client);
     const LockStatus status = statusInLock(canvas, recipe, column, client);
     const QString id = clientWord(client.id);
-    canvas.begin(keys::lockPart(client.id), {.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path},
-                 row);
+    canvas.begin(keyOf("lock part", client.id.value),
+                 {.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path}, row);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1 in %2").arg(id, QString::fromStdString(recipe.path)), status.full);
     canvas.box(row, client.frozen ? canvas.frozen() : status.card, in.isFocus(client.id) ? Edge::Bold : Edge::Thin,
@@ -251,6 +274,7 @@ void drawLockRow(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, 
 void drawLockCards(Canvas& canvas, const LockPicture& picture) {
     const std::vector<ClientView>& clients = picture.in.cluster.clients;
     int folds = 0;
+    std::optional<QPointF> placeOfKey;
     for (std::size_t i = 0; i < picture.line.columns.size(); ++i) {
         const LockColumn& column = picture.line.columns[i];
         if (column.isFold()) {
@@ -263,9 +287,10 @@ void drawLockCards(Canvas& canvas, const LockPicture& picture) {
             drawLiveLockCard(canvas, picture.recipe, column, picture.card(i));
         } else if (const auto client = std::ranges::find(clients, column.client, &ClientView::id);
                    client != clients.end()) {
-            drawLockCard(canvas, picture, column, *client, picture.card(i));
+            drawLockCard(canvas, picture, column, *client, picture.card(i), placeOfKey);
         }
     }
+    drawLockKey(canvas, picture, placeOfKey);
 }
 
 }  // namespace zab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/motion/flight.h"
 
+#include "ui/drawing/scene/keys.h"
 #include "ui/views/kit/canvas.h"
 #include "ui/views/kit/ways.h"
 
@@ -10,7 +11,7 @@ namespace zab {
 namespace {
 
 /// These are in em.
-constexpr double kDotSize = 0.8, kChangeLength = 3;
+constexpr double kDotSize = 0.8, kChangeLength = 3, kFarthestEnd = 40;
 
 bool startsWithBox(const ShapeGroup& thing) {
     return !thing.shapes.empty() && thing.shapes.front().kind == ShapeKind::Rect;
@@ -60,42 +61,23 @@ QPolygonF partOfRoute(const ShapeGroup& traveler, const FlightEnd& from, const F
 
 }  // namespace
 
-KeyedScene::KeyedScene(const StageScene& scene) : m_scene(&scene) {
-    m_things.reserve(std::ssize(scene.things));
-    for (const ShapeGroup& thing : scene.things)
-        if (!thing.key.isEmpty()) m_things.insert(thing.key, &thing);
-}
-
-std::optional<double> KeyedScene::bottomOfWordsIn(const QRectF& area, const QRectF& own) const {
-    std::optional<double> bottom;
-    for (const ShapeGroup& thing : m_scene->things) {
-        const bool isElsewhere = !thing.bounds.isEmpty() && !thing.bounds.intersects(area);
-        if (isElsewhere || isMessageThing(thing)) continue;
-        // In a low row, the way back begins behind the queue, which is for the other direction.
-        if (keys::isOfQueue(thing.key) && !thing.bounds.isEmpty())
-            bottom = std::max(bottom.value_or(0), thing.bounds.bottom());
-        for (const Shape& shape : thing.shapes)
-            if (shape.kind == ShapeKind::Label && shape.rect.intersects(area) && !own.contains(shape.rect.center()))
-                bottom = std::max(bottom.value_or(0), shape.rect.bottom());
-    }
-    return bottom;
-}
-
 QRectF bodyOf(const ShapeGroup& thing) { return startsWithBox(thing) ? thing.shapes.front().rect : thing.bounds; }
 
-FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const KeyedScene& scene, bool isResult) {
+FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const Still& scene, bool isResult) {
     const QPolygonF& route = message.route;
-    const auto isPointedAt = [&](const ShapeGroup& card) {
-        if (route.size() < 2 || card.target.kind == HitKind::Client) return true;
+    const auto isPointedAt = [&](const ShapeGroup& thing, bool isContainer) {
+        if (route.size() < 2) return true;
         const QLineF last = isResult ? QLineF(route[route.size() - 2], route.last()) : QLineF(route[1], route[0]);
-        const QPointF rest = nearestPointIn(bodyOf(card), last.p2()) - last.p2();
-        return QPointF::dotProduct(rest, last.p2() - last.p1()) > -scene.em() * last.length() / 2;
+        const QPointF rest = (nearestPointIn(bodyOf(thing), last.p2()) - last.p2()) / scene.em();
+        const QPointF along = (last.p2() - last.p1()) / std::max(1.0, last.length());
+        const double ahead = QPointF::dotProduct(rest, along),
+                     aside = std::abs(rest.x() * along.y() - rest.y() * along.x());
+        return ahead > -0.5 && std::abs(rest.x()) < kFarthestEnd && (!isContainer || aside < kChangeLength);
     };
     for (const Anchor& anchor : anchors) {
         const ShapeGroup* thing = scene.find(anchor.key + keys::paneOf(message.key));
-        if (!thing || bodyOf(*thing).isEmpty()) continue;
-        if (!anchor.isContainer) return {FlightEnd::Kind::Same, thing};
-        if (isPointedAt(*thing)) return {FlightEnd::Kind::Container, thing};
+        if (thing && !bodyOf(*thing).isEmpty() && isPointedAt(*thing, anchor.isContainer))
+            return {anchor.isContainer ? FlightEnd::Kind::Container : FlightEnd::Kind::Same, thing};
     }
     return {};
 }
@@ -121,7 +103,7 @@ Flight::Look Flight::lookOf(const ShapeGroup& thing) {
     return look;
 }
 
-Flight::Approach Flight::approachTo(const FlightEnd& end, QPointF onRoute, QSizeF size, const KeyedScene& scene) {
+Flight::Approach Flight::approachTo(const FlightEnd& end, QPointF onRoute, QSizeF size, const Still& scene) {
     if (end.kind == FlightEnd::Kind::Route || end.kind == FlightEnd::Kind::Place) return {{onRoute}};
     const QRectF body = bodyOf(*end.thing);
     const QPointF goal = end.kind == FlightEnd::Kind::Container ? nearestPointIn(body, onRoute) : body.center();
@@ -130,7 +112,9 @@ Flight::Approach Flight::approachTo(const FlightEnd& end, QPointF onRoute, QSize
                            QSizeF(std::abs(goal.x() - onRoute.x()), height));
         return swept.width() < kChangeLength * scene.em() ? std::nullopt : scene.bottomOfWordsIn(swept, body);
     };
-    if (!bottomOfWords(size.height())) return {{onRoute, {goal.x(), onRoute.y()}, goal}};
+    // Along a column, the traveler passes the other rows' things, and must not hide them.
+    const bool crossesRows = std::abs(goal.y() - onRoute.y()) > kChangeLength * scene.em();
+    if (!bottomOfWords(size.height() + scene.em())) return {{onRoute, {goal.x(), onRoute.y()}, goal}, crossesRows};
     const double dot = kDotSize * scene.em();
     const double y = std::max(onRoute.y(), bottomOfWords(dot).value_or(0) + dot / 2);
     return {{onRoute, {onRoute.x(), y}, {goal.x(), y}, goal}, true};
@@ -158,7 +142,7 @@ std::vector<Flight::Look> Flight::looksToward(const FlightEnd& end, const Approa
     return looks;
 }
 
-Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEnd& to, const KeyedScene& scene)
+Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEnd& to, const Still& scene)
     : m_traveler(traveler) {
     m_traveler.shapes.clear();
     const Look own = lookOf(traveler);
@@ -168,6 +152,13 @@ Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEn
     std::ranges::reverse_copy(start.points, std::back_inserter(m_way));
     m_way << route << end.points;
     m_length = lengthOf(m_way);
+    m_width = own.box.rect.width();
+    m_parts = {lengthOf(start.points), lengthOf(route), lengthOf(end.points)};
+    if (!traveler.route.isEmpty()) m_parts.skipped = distanceAlong(traveler.route, route.first());
+    // A very short part must not get a time of its own, in which the traveler would seem to stand.
+    if (m_parts.exit < scene.em()) m_parts.skipped -= m_parts.exit;
+    for (double* part : {&m_parts.exit, &m_parts.approach})
+        if (*part < scene.em()) m_parts.onRoute += std::exchange(*part, 0);
     m_looks = looksToward(from, start, own, scene.em());
     std::vector<Look> last = looksToward(to, end, own, scene.em());
     // On a short way, the two changes share what there is of it.
@@ -180,13 +171,12 @@ Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEn
     }
 }
 
-ShapeGroup Flight::at(double share) const {
-    const double distance = share * m_length;
+ShapeGroup Flight::at(double distance) const {
     auto next = std::ranges::upper_bound(m_looks, distance, {}, &Look::distance);
     next = std::clamp(next, std::next(m_looks.begin()), std::prev(m_looks.end()));
     const Look &from = *std::prev(next), &to = *next;
     const double span = to.distance - from.distance;
-    const double change = span > 0 ? std::clamp((distance - from.distance) / span, 0.0, 1.0) : std::round(share);
+    const double change = span > 0 ? std::clamp((distance - from.distance) / span, 0.0, 1.0) : 1;
     const Look& nearer = change < 0.5 ? from : to;
     const Shape box = boxBetween(from.box, to.box, change);
     const auto fits = [&box](const Shape& shape) {

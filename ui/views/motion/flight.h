@@ -2,31 +2,11 @@
 // The way of one traveler through a scene, and how it looks at each point of it.
 #pragma once
 
-#include "ui/drawing/scene/shapes.h"
-#include "ui/views/kit/keys.h"
 #include "ui/views/motion/lineage.h"
-
-#include <QHash>
+#include "ui/views/motion/still.h"
 
 namespace zab {
 
-/// A scene whose things can be found by their keys. The scene must outlive it.
-class KeyedScene {
-public:
-    explicit KeyedScene(const StageScene& scene);
-    const StageScene& scene() const { return *m_scene; }
-    const ShapeGroup* find(const QString& key) const { return m_things.value(key); }
-    double em() const { return 16 * m_scene->scale; }
-    /// Returns the lowest edge of the words and queues in `area`, apart from those in `own` and those of messages, or
-    /// nothing.
-    std::optional<double> bottomOfWordsIn(const QRectF& area, const QRectF& own) const;
-
-private:
-    const StageScene* m_scene;
-    QHash<QString, const ShapeGroup*> m_things;
-};
-
-inline bool isMessageThing(const ShapeGroup& thing) { return thing.target.kind == HitKind::Packet; }
 /// The thing's box, without its arrow or the words beside it.
 QRectF bodyOf(const ShapeGroup& thing);
 
@@ -41,19 +21,28 @@ struct FlightEnd {
     const ShapeGroup* thing = nullptr;
 };
 
-/// Returns the first of the anchors that the scene has. A server's card counts only if the route points at it, because
-/// a server can also be a row's other end.
-FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const KeyedScene& scene, bool isResult);
+/// Returns the first of the anchors that the scene has and that the route points at. A server can be at both ends of a
+/// row, and a message must not run along its lane the wrong way to get to the other.
+FlightEnd endOfMessage(const ShapeGroup& message, const Anchors& anchors, const Still& scene, bool isResult);
 
 class Flight {
 public:
     /// The traveler follows its route. Between that and each end, it turns once and keeps clear of the scene's words.
-    Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEnd& to, const KeyedScene& scene);
+    Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEnd& to, const Still& scene);
 
-    /// In pixels.
+    /// The way has three parts, whose lengths are in pixels.
+    struct Parts {
+        double exit = 0;  ///< from the origin to the route
+        double onRoute = 0;
+        double approach = 0;  ///< from the route to the result
+        double skipped = 0;   ///< The traveler had passed this much of its route before the flight.
+    };
+    const Parts& parts() const { return m_parts; }
     double length() const { return m_length; }
-    /// Returns the traveler after that share of its way.
-    ShapeGroup at(double share) const;
+    /// The traveler is this wide while it has its own look.
+    double width() const { return m_width; }
+    /// Returns the traveler at that distance from its start.
+    ShapeGroup at(double distance) const;
 
 private:
     struct Look {
@@ -67,12 +56,13 @@ private:
         bool isTight = false;
     };
     static Look lookOf(const ShapeGroup& thing);
-    static Approach approachTo(const FlightEnd& end, QPointF onRoute, QSizeF size, const KeyedScene& scene);
+    static Approach approachTo(const FlightEnd& end, QPointF onRoute, QSizeF size, const Still& scene);
     std::vector<Look> looksToward(const FlightEnd& end, const Approach& approach, const Look& own, double em) const;
 
     ShapeGroup m_traveler;  ///< without its shapes
     QPolygonF m_way;
-    double m_length = 0;
+    Parts m_parts;
+    double m_length = 0, m_width = 0;
     std::vector<Look> m_looks;  ///< by distance
 };
 

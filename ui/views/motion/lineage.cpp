@@ -2,7 +2,7 @@
 #include "ui/views/motion/lineage.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "ui/views/kit/keys.h"
+#include "ui/drawing/scene/keys.h"
 
 namespace zab {
 namespace {
@@ -14,7 +14,6 @@ Anchor checkAnchor(ActorId voter, ActorId leader, Zxid zxid) {
     return {keys::ack(leader.server(), zxid, voter.server())};
 }
 Anchor ballotAnchor(ActorId owner, ActorId voter) { return {keys::ballot(owner.server(), voter.server())}; }
-Anchor lockPartAnchor(ActorId client) { return {keys::lockPart(client.client()), true}; }
 
 Anchors watchAnchors(const std::string& path, bool isOfChildren) {
     Anchors bands;
@@ -44,18 +43,6 @@ Anchors originsOfNotification(const Event& sent, const Trace& trace) {
     return origins;
 }
 
-std::optional<Handover> handoverOfKey(const Event& acquired, const Trace& trace) {
-    constexpr EventId kRecent = 4096;
-    const Event* before =
-        trace.newest({{EventKind::RecipeAcquired}, {}, acquired.id, std::max<EventId>(0, acquired.id - kRecent)},
-                     [&acquired](const Event& e) { return e.text == acquired.text; });
-    if (!before || before->actor == acquired.actor) return std::nullopt;
-    return Handover{{lockPartAnchor(before->actor), cardAnchor(before->actor)},
-                    {lockPartAnchor(acquired.actor)},
-                    Handover::Way::Straight,
-                    "key"};
-}
-
 std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const Trace& trace) {
     using enum Handover::Way;
     const fields::Write write{e};
@@ -66,10 +53,11 @@ std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const T
             if (e.peer != e.actor) return std::nullopt;
             return Handover{.origins = {entryAnchor(e.actor, write.zxid())},
                             .results = {checkAnchor(e.actor, e.actor, write.zxid())},
-                            .counter = proposalAnchor(e.actor, write.zxid()).key};
+                            .endsInEvent = true};
         case EventKind::TxnApplied:
-            return Handover{
-                {entryAnchor(e.actor, write.zxid()), cardAnchor(e.actor)}, {}, BelowRow, nullptr, e.actor.server()};
+            return Handover{.origins = {entryAnchor(e.actor, write.zxid()), cardAnchor(e.actor)},
+                            .way = BelowRow,
+                            .resultsLike = {HitKind::Value, e.actor.server()}};
         case EventKind::VoteChanged:
             if (!arrival || arrival->actor != e.actor || fields::Vote{e}.candidate() == e.actor.server())
                 return std::nullopt;
@@ -79,7 +67,10 @@ std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const T
             bands.push_back(watchAnchors(trace.text(e.text), true).front());
             return Handover{{cardAnchor(e.peer)}, bands, Straight, "observer"};
         }
-        case EventKind::RecipeAcquired: return handoverOfKey(e, trace);
+        case EventKind::ClientWatchEvent:
+            return Handover{.origins = {{keys::received(e.actor.client())}},
+                            .way = Straight,
+                            .resultsLike = {.kind = HitKind::ClientCallback, .client = e.actor.client()}};
         default: return std::nullopt;
     }
 }
@@ -125,6 +116,7 @@ Anchors resultsOfMessage(const Event& sent, const Event* arrival, const Trace& t
             if (const Event* made = arrival ? effectOfArrival(*arrival, EventKind::ProposalMade, trace) : nullptr)
                 results = {proposalAnchor(sent.peer, fields::Write{*made}.zxid())};
             break;
+        case MessageType::ClientWatchEvent: results = {{keys::received(sent.peer.client())}, {keys::lockWake()}}; break;
         default: break;
     }
     results.push_back(cardAnchor(sent.peer));
@@ -134,7 +126,7 @@ Anchors resultsOfMessage(const Event& sent, const Event* arrival, const Trace& t
 std::vector<Handover> handoversAmong(const Trace& trace, EventId first, EventId end) {
     std::vector<Handover> handovers;
     const Event* arrival = nullptr;
-    for (EventId id = first; id < end; ++id) {
+    for (EventId id = first; id < std::min(end, trace.size()); ++id) {
         const Event& e = trace.at(id);
         if (e.kind == EventKind::PacketDelivered) arrival = &e;
         if (e.kind == EventKind::Command) handovers.clear();
@@ -145,7 +137,7 @@ std::vector<Handover> handoversAmong(const Trace& trace, EventId first, EventId 
 
 QSet<int> serversFedAmong(const Trace& trace, EventId first, EventId end) {
     QSet<int> servers;
-    for (EventId id = first; id < end; ++id) {
+    for (EventId id = first; id < std::min(end, trace.size()); ++id) {
         const Event& e = trace.at(id);
         const bool isWrite = e.message == MessageType::Proposal || e.message == MessageType::Inform;
         if (e.kind == EventKind::PacketDelivered && isWrite) servers.insert(e.actor.value);

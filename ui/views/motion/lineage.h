@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/simulator/trace/trace.h"
+#include "ui/drawing/scene/shapes.h"
 
 #include <QSet>
 #include <QString>
@@ -28,15 +29,15 @@ struct Handover {
     enum class Way : std::uint8_t {
         AlongRow,  ///< A copy of the result goes to the result's row, and then along it.
         BelowRow,  ///< A dot passes below the things in between.
-        Straight,  ///< A token with `icon` takes the shortest way.
+        Straight,  ///< A token with `icon`, or else a copy of the origin, takes the shortest way.
     };
-    Anchors origins, results;
+    Anchors origins, results = {};
     Way way = Way::AlongRow;
     const char* icon = nullptr;
-    /// Instead of `results`, it leads to the values that have changed on this server.
-    ServerId valuesOf = {};
-    /// This thing counts the result, so it changes together with that.
-    QString counter = {};
+    /// Besides `results`, it leads to the things of this kind and owner that have changed.
+    HitTarget resultsLike = {};
+    /// The event is the token's arrival, and not its departure.
+    bool endsInEvent = false;
 };
 
 /// What came before a command among these events was only its preparation, and is left out.

@@ -1,88 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The one animation of all views. It matches the things of several scenes by their keys, and asks the trace what became
-// of each message, so no view has animation code.
+// The one animation of all views, for the window and for videos. Each of its frames shows one moment of the run.
 #pragma once
 
-#include "engine/simulator/lab/keyframe.h"
-#include "ui/views/motion/flight.h"
-
-#include <QSet>
+#include "engine/runs/playback/movement.h"
+#include "ui/drawing/scene/stage_options.h"
+#include "ui/views/motion/changes.h"
 
 #include <functional>
 
 namespace zab {
 
-/// The picture of one point in the run.
-struct Still {
-    std::shared_ptr<const StageScene> scene;
-    EventId events = 0;  ///< the size of the trace there
-    /// The still before it is of another view.
-    bool isOtherView = false;
-};
+/// Returns the options for the stills inside a step, given those of its ends. They tell nothing of the later end.
+StageOptions optionsInsideStep(const StageOptions& earlier, const StageOptions& later);
 
-using SceneBuilder = std::function<StageScene(const Keyframe&)>;
-/// Returns the stills inside the step from `earlier` to the step `end`. The first is `earlier` again, because a picture
-/// at rest may leave out messages that have to travel.
-std::vector<Still> stillsInside(const Keyframe& earlier, std::int64_t end, const std::vector<Keyframe>& keyframes,
-                                const SceneBuilder& build);
-
-/// Each still takes over when its messages have landed: its words appear, and its new messages leave.
 class Motion {
 public:
-    /// `trace` ends at `to`.
-    Motion(Still from, std::vector<Still> inside, Still to, const Trace& trace);
+    /// It draws a point of the run in the view of `to`, with optionsInsideStep().
+    using SceneBuilder = std::function<StageScene(const Keyframe&)>;
 
-    /// The time that the eye needs at 1×. It is 0 if nothing moves.
-    double durationMs() const { return m_durationMs; }
-    /// To step back, let the time run from the duration to 0.
+    /// `to` may be the earlier point, and then the motion of the step forward plays in reverse. If `from` is of another
+    /// view, the picture is rearranged before anything else moves.
+    Motion(Still from, Still to, const Movement& movement, const SceneBuilder& build, bool changesView = false);
+    /// The last picture has changed, as it does under the pointer.
+    void retarget(Still to);
+
+    /// These are milliseconds on the screen. The duration is 0 if nothing moves.
+    double durationMs() const { return m_holdMs + (m_viewChangeMs + m_schedule.msOf(m_schedule.end())) / m_speed; }
+    /// From this time on, the picture shows all that the step has done, so words may tell of it.
+    double arrivalMs() const { return m_holdMs + m_arrivalMs / m_speed; }
     StageScene frameAt(double ms) const;
 
 private:
-    struct Stage {
-        std::shared_ptr<const StageScene> still;
-        KeyedScene things;
-        EventId events = 0;
-        bool isOtherView = false;
-        QSet<int> fedServers = {};   ///< Entries or a snapshot have traveled to these since the stage before.
-        double landingMs = 0;        ///< when it takes over
-        QSet<QString> landed = {};   ///< These things have traveled into it, so they do not fade in.
-        QSet<QString> leaving = {};  ///< These go on as travelers, so they do not fade out.
-    };
-    struct Track {
-        enum class Kind : std::uint8_t { Travels, Appears, Vanishes, Drops };
-        Flight flight;
-        Kind kind = Kind::Travels;
-        /// It starts when this stage takes over, and lands when that one does. 0 means that it does not land.
-        std::size_t firstStage = 0, lastStage = 0;
-        int queue = 0;
-        /// The values of this server must have arrived before the message leaves.
-        ServerId waitsForValuesOf = {};
-        ServerId bringsValueOf = {};
-        bool fadesIn = false;  ///< It was already on its way when its view appeared.
-        double neededMs = 0, delayMs = 0, startMs = 0, endMs = 0;
-        /// A handover changes these things, which keep their looks from the stage before until it lands.
-        QStringList awaitedKeys = {};
-    };
-    struct Fates;
+    void plan();
+    void keepEventsApart();
+    StageScene momentAt(double ms) const;
 
-    void addMessage(const ShapeGroup& message, std::size_t born, const Fates& fates, const Trace& trace);
-    FlightEnd originOf(const ShapeGroup& message, const Event& sent, std::size_t born, const Trace& trace);
-    void addHandovers(std::size_t stage, const Trace& trace);
-    void addHandover(const Handover& handover, const ShapeGroup& result, std::size_t stage);
-    double msToSettle(std::size_t stage) const;
-    void timeTracks();
-    void schedule();
-    void staggerQueues();
-    static bool comesByRoute(const ShapeGroup& thing, const Stage& stage);
-    bool isMarkOfMessage(const ShapeGroup& thing) const;
-    std::optional<ShapeGroup> thingAt(const ShapeGroup& thing, std::size_t stage, double ms) const;
-    void addComingView(StageScene& frame, std::size_t stage, double ms) const;
-    void addTravelers(StageScene& frame, double ms) const;
+    Still m_from, m_to;
+    Movement m_movement;
+    bool m_isBack = false;
+    /// The stills between the two ends, the earliest first. A picture at rest may leave out messages that have to
+    /// travel, so the ends are here again.
+    std::vector<Still> m_inside;
+    std::optional<Still> m_rearranged;  ///< This is `from` in the new view.
 
-    std::vector<Stage> m_stages;
-    std::vector<Track> m_tracks;
-    QSet<QString> m_messageKeys;
-    double m_durationMs = 0;
+    std::vector<Still> m_stills;
+    Schedule m_schedule, m_viewSchedule;
+    Handovers m_handovers;
+    Journeys m_journeys;
+    Changes m_changes, m_viewChange;
+    double m_viewChangeMs = 0, m_arrivalMs = 0, m_holdMs = 0, m_speed = 1;
 };
 
 }  // namespace zab

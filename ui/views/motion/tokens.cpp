@@ -61,7 +61,12 @@ ShapeGroup iconToken(const char* name, const QRectF& from, const ShapeGroup& res
 ShapeGroup tokenOf(const Handover& handover, const ShapeGroup& origin, const ShapeGroup& result, double em) {
     if (handover.way == Handover::Way::AlongRow) return copyToken(bodyOf(origin), result);
     if (handover.way == Handover::Way::BelowRow) return dotToken(origin, bodyOf(result), em);
-    return iconToken(handover.icon, bodyOf(origin), result, em);
+    if (handover.icon) return iconToken(handover.icon, bodyOf(origin), result, em);
+    ShapeGroup copy;
+    copy.bounds = bodyOf(origin);
+    copy.shapes = origin.shapes;
+    copy.route = {copy.bounds.center(), bodyOf(result).center()};
+    return copy;
 }
 
 ShapeGroup valueTagOf(const ShapeGroup& entry, const ShapeGroup& value, double em) {
@@ -71,7 +76,7 @@ ShapeGroup valueTagOf(const ShapeGroup& entry, const ShapeGroup& value, double e
     tag.shapes.front().strokeWidth = 0.14 * em;
     tag.shapes.push_back(words);
     const QRectF from = bodyOf(entry);
-    const double y = from.bottom() + 0.1 * em;
+    const double y = from.bottom() + 0.45 * em;
     tag.route = {{from.center().x(), y}, {tag.bounds.center().x(), y}, tag.bounds.center()};
     return tag;
 }

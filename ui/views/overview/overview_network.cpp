@@ -64,6 +64,7 @@ bool drawLinkNote(Canvas& canvas, const LinkView& link, const QPolygonF& way, Fr
         if (!share) continue;
         const QRectF note = centeredAt(wayAhead(shifted, *share).p1(), size);
         canvas.begin(keyOf("link note", link.a.value, link.b.value));
+        canvas.givesWay();
         canvas.box(note, canvas.tinted(hasCut(link) ? Ink::Down : Ink::Looking), Edge::Thin, 0.4);
         canvas.text(note, {words}, type);
         room.take(grown(note, 0.1));
@@ -96,7 +97,9 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     const QLineF chord(way.first(), way.last());
     const double pitch = std::min((size.width() + 0.9) / std::max(std::abs(chord.dx()), 1e-9),
                                   (size.height() + 0.5) / std::max(std::abs(chord.dy()), 1e-9));
-    const double wanted = std::max(0.15 + 0.7 * shareOfWay(packet, in.cluster.now), pitch * (lane.waiting - 0.3));
+    const double least = pitch * (lane.waiting - 0.3);
+    const double wanted =
+        std::max(shareOfLane(packet, in.cluster.now), least + (0.85 - least) * shareOfWay(packet, in.cluster.now));
     const std::optional<double> share = room.shareOn(way, std::min(wanted, 0.85), size + QSizeF(0.2, 0.2), lane.front);
     if (!share) return false;
     lane.front = *share;

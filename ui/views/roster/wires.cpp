@@ -6,7 +6,6 @@
 #include "ui/views/kit/ways.h"
 
 #include <map>
-#include <set>
 
 namespace zab {
 namespace {
@@ -23,13 +22,27 @@ QPolygonF wireOfRow(const Roster& roster, std::size_t index, ServerId server, do
     return {{client->at ? edge : card.left(), card.center().y()}, {x, card.center().y()}, {x, y}, {edge, y}};
 }
 
-/// A client that the view has taken into its picture has a wire only inside a step. That passes
-/// below its card, and then along the roster.
+/// Returns the nearest height at which nothing lies between the roster and `from`.
+double freeHeightLeftOf(const Canvas& canvas, const Roster& roster, QPointF from) {
+    const double top = roster.heading.bottom() + 0.1, left = roster.lanes.left() + 0.2;
+    for (int step = 0; step < 80; ++step)
+        for (const double y : {from.y() + 0.5 * step, from.y() - 0.5 * step})
+            if (y > top && y < roster.footer.top() && canvas.isBlank({left, y - 0.2, from.x() - left, 0.4})) return y;
+    return top;
+}
+
+/// A client that the view has taken into its picture has a wire only while something passes. That leads around the
+/// picture, and then along the roster.
 QPolygonF wayOfDrawnClient(const Canvas& canvas, const Roster& roster, ClientId client, ServerId server) {
     const QRectF card = canvas.boundsOf({.kind = HitKind::Client, .client = client});
     if (card.isEmpty()) return {};
     const double x = roster.lanes.left() - kWireTokenRadius, below = card.bottom() + kWireTokenRadius;
     const QRectF goal = roster.rowOf(server)->card;
+    if (card.right() > roster.lanes.right() - 1 && !canvas.isBlank({x + 1, below, card.left() - x - 2, 0.1})) {
+        const QPointF start(card.left(), card.top() + 1), beside = start - QPointF(kWireTokenRadius + 0.1, 0);
+        const double y = freeHeightLeftOf(canvas, roster, beside);
+        return {start, beside, {beside.x(), y}, {x, y}, {x, goal.center().y()}, {goal.right(), goal.center().y()}};
+    }
     return {{card.center().x(), card.bottom()},
             {card.center().x(), below},
             {x, below},
@@ -37,9 +50,9 @@ QPolygonF wayOfDrawnClient(const Canvas& canvas, const Roster& roster, ClientId 
             {goal.right(), goal.center().y()}};
 }
 
-void drawWireToken(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QPolygonF& way, int ahead) {
-    const double length = lengthOf(way), pitch = 2 * kWireTokenRadius + 0.1;
-    const QPointF center = pointAlong(way, std::max(0.0, length / 2 - pitch * ahead));
+void drawWireToken(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QPolygonF& way,
+                   double distance) {
+    const QPointF center = pointAlong(way, distance);
     Tone tone = canvas.solid(Ink::OnClient, Ink::Surface);
     const char* icon = packet.to.isServer() ? "chevron-up" : "chevron-down";
     if (packet.type == MessageType::Disconnect) icon = "close";
@@ -59,8 +72,8 @@ void drawWireToken(Canvas& canvas, const ViewInput& in, const PacketView& packet
 
 void drawWireTokens(Canvas& canvas, const ViewInput& in, const Roster& roster, double inset) {
     constexpr int kMostOnWire = 2, kMostTokens = 24;
-    std::map<std::pair<ActorId, ActorId>, int> drawn;
-    std::set<ClientId> wired;
+    std::map<std::pair<ActorId, ActorId>, std::vector<double>> drawn;  // how far along its wire each token is
+    std::map<std::pair<ClientId, ServerId>, QPolygonF> ways;
     int all = 0;
     for (const PacketView& packet : in.cluster.packets) {
         if (packet.from.isServer() == packet.to.isServer()) continue;
@@ -68,20 +81,25 @@ void drawWireTokens(Canvas& canvas, const ViewInput& in, const Roster& roster, d
         const ClientId client = (packet.to.isServer() ? packet.from : packet.to).client();
         const auto row = std::ranges::find(roster.clients, client, [](const ClientRow& one) { return one.client->id; });
         const bool hasRow = row != roster.clients.end();
-        if ((!hasRow && (!in.options.isInsideStep || !packet.watchPath.empty())) || !roster.rowOf(server)) continue;
-        int& ahead = drawn[{packet.from, packet.to}];
+        if ((!hasRow && (!in.isPassing() || !packet.watchPath.empty())) || !roster.rowOf(server)) continue;
+        std::vector<double>& ahead = drawn[{packet.from, packet.to}];
         const HitTarget target{.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event};
-        if (ahead == kMostOnWire || !isShownPacket(in, packet) || canvas.has(target)) continue;
-        QPolygonF way = hasRow
-                            ? wireOfRow(roster, static_cast<std::size_t>(row - roster.clients.begin()), server, inset)
-                            : wayOfDrawnClient(canvas, roster, client, server);
+        if (std::ssize(ahead) == kMostOnWire || !isShownPacket(in, packet) || canvas.has(target)) continue;
+        const auto [known, isNew] = ways.try_emplace({client, server});
+        if (isNew)
+            known->second =
+                hasRow ? wireOfRow(roster, static_cast<std::size_t>(row - roster.clients.begin()), server, inset)
+                       : wayOfDrawnClient(canvas, roster, client, server);
+        QPolygonF way = known->second;
         if (way.isEmpty()) continue;
-        if (!hasRow && wired.insert(client).second) {
+        if (!hasRow && isNew) {
             canvas.begin(keyOf("way of client", client.value, server.value));
             canvas.line(way, canvas.color(Ink::OnClient), Edge::Thin);
         }
         if (packet.from.isServer()) std::ranges::reverse(way);
-        drawWireToken(canvas, in, packet, way, ahead++);
+        double distance = lengthOf(way) * shareOfLane(packet, in.cluster.now, 0.75);
+        if (!ahead.empty()) distance = std::min(distance, ahead.back() - 2 * kWireTokenRadius - 0.1);
+        drawWireToken(canvas, in, packet, way, ahead.emplace_back(distance));
         if (++all == kMostTokens) return;
     }
 }
@@ -105,7 +123,7 @@ void drawPacketsBesideRoster(Canvas& canvas, const ViewInput& in, const Roster& 
     constexpr std::array kOfWrite{Request, Proposal, Ack, Commit, Inform};
     constexpr std::size_t kMostPackets = 48;
     constexpr double kRadius = 0.5;
-    if (!in.options.isInsideStep || in.cluster.packets.size() > kMostPackets) return;
+    if (!in.isPassing() || in.cluster.packets.size() > kMostPackets) return;
     for (const PacketView& packet : in.cluster.packets) {
         if (std::ranges::count(kOfWrite, packet.type) == 0 || !isShownPacket(in, packet)) continue;
         const ServerRow *from = roster.rowOf(packet.from.server()), *to = roster.rowOf(packet.to.server());
@@ -113,7 +131,7 @@ void drawPacketsBesideRoster(Canvas& canvas, const ViewInput& in, const Roster& 
             continue;
         const double edge = from->card.right(), x = edge + kRadius + 0.1;
         const double start = from->card.center().y(), end = to->card.center().y();
-        const QPointF center(x, (start + end) / 2);
+        const QPointF center(x, start + (end - start) * shareOfLane(packet, in.cluster.now));
         beginMessage(canvas, in, packet, {center - QPointF(kRadius, kRadius), QSizeF(2, 2) * kRadius});
         canvas.travels({{edge, start}, {x, start}, {x, end}, {edge, end}});
         canvas.circle(center, kRadius, toneOf(canvas, in, packet), Edge::Thin);

@@ -460,8 +460,4 @@ void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& cl
     }
 }
 
-QString keyOfNotification(const ViewInput& in, const ClientView& client, const PacketView& packet) {
-    return keyOfEvent(client.id, {packet.watchEvent, packet.watchPath}, eventsOfThread(in, client));
-}
-
 }  // namespace zab

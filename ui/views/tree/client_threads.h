@@ -17,7 +17,4 @@ std::pair<QString, QString> lastReplyWords(const ViewInput& in, const ClientView
 double threadsHeightOf(const ViewInput& in, const ClientView& client);
 void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room);
 
-/// A notification has this key in flight, in the queue and in its callback, so it is seen to move through them.
-QString keyOfNotification(const ViewInput& in, const ClientView& client, const PacketView& packet);
-
 }  // namespace zab

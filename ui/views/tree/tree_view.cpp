@@ -100,8 +100,11 @@ TreeNotification placeNotification(const Canvas& canvas, const ViewInput& in, co
     if (!isBeside && widthOf(text) + 1.3 > port.x() - tree.right) text.clear();
     QRectF pill(port.x() - 1.1 - widthOf(text), port.y() - 0.85, widthOf(text), 1.7);
     if (isBeside) pill.moveCenter((way.front() + way.back()) / 2);
+    const double free = isBeside ? (beside - pill.width()) / 2 : pill.left() - tree.right - 2;
+    const double slack = std::clamp(free, 0.0, 8.0), start = pill.left() - slack;
+    pill.moveLeft(start + slack * shareOfWay(packet, in.cluster.now));
     const QPointF bend = way.isEmpty() ? QPointF(tree.right, port.y()) : way.takeLast();
-    way << levelCurve(bend, {isBeside ? port.x() - 1.1 : std::max(pill.left(), bend.x() + 1.5), port.y()});
+    way << levelCurve(bend, {isBeside ? port.x() - 1.1 : std::max(start, bend.x() + 1.5), port.y()});
     return {&packet, &card, text, pill, way};
 }
 
@@ -132,8 +135,7 @@ void drawNotificationWay(Canvas& canvas, const TreeNotification& notification) {
 
 void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotification& notification) {
     const auto& [packet, card, text, pill, way] = notification;
-    canvas.begin(keyOfNotification(in, *card->client, *packet),
-                 {.kind = HitKind::Packet, .sequence = packet->sequence, .event = packet->event}, pill);
+    beginMessage(canvas, in, *packet, pill);
     if (canvas.hasWords())
         canvas.describe(packetName(*packet, in.cluster.myIds),
                         QString::fromStdString(packet->watchEvent) + QLatin1Char(' ') +

@@ -195,6 +195,7 @@ void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRe
         const QRectF line = lineOf(room, top, kWatchLegendPitch - 0.2), rest = line.adjusted(width + 0.5, 0, 0, 0);
         const auto [rule, shortRule] = watchBandRule(band);
         canvas.begin(keyOf("watch legend", static_cast<int>(band)));
+        canvas.givesWay();
         if (canvas.text(rest, {rule, {}}) > 0 || canvas.text(rest, {rule, shortRule, {}}, {TextSize::Small}) > 0)
             drawWatchBand(canvas, band, {line.topLeft(), QSizeF(width, line.height())}, {watchBandName(band)});
         top += kWatchLegendPitch;

@@ -128,6 +128,7 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
                       drawQueueCells(canvas, in, returning, back, keyOf("more back", learner.id.value))};
         if (!hasPipe) free.pipe = lineOf(queue.rect, -1.1, 1.1);  // above the line and its messages
         canvas.begin(keyOf("queue labels", learner.id.value));
+        canvas.givesWay();
         const std::pair<QString, QString> remark = queueRemark(in, leader, learner, *link, out, returning);
         drawQueueRemark(canvas, free, remark);
         const auto pulse = std::ranges::find_if(

@@ -131,6 +131,7 @@ void GoalBar::refresh() {
             .arg(layout.textPixels * 15 / 14)
             .arg(layout.textPixels * 9 / 7);
     if (sheet != styleSheet()) setStyleSheet(sheet);
+    if (m_shell.picture.isBehind()) return;
     const Attempt before = std::exchange(m_attempt, m_shell.progress().attempt.value_or(Attempt()));
     if (m_attempt == before) return;
     const bool isNew = m_attempt.challenge != before.challenge;

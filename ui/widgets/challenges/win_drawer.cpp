@@ -47,6 +47,7 @@ WinDrawer::WinDrawer(Shell& shell) : m_shell(shell) {
 void WinDrawer::refresh() {
     // On a narrow screen, the drawer would cover the picture that it explains.
     constexpr int kLeastWindowWidth = 1000;
+    if (m_shell.picture.isBehind()) return;
     const Attempt before = std::exchange(m_attempt, m_shell.progress().attempt.value_or(Attempt()));
     seekDecidingMoves();
     showWin();

@@ -149,7 +149,7 @@ void LessonTerminal::refresh() {
     m_input->setPlaceholderText(placeholder());
     m_input->setAccessibleName(tr("Command for %1").arg(QString::fromStdString(toString(client()))));
     m_output->setAccessibleName(tr("Console output"));
-    showLines(lines());
+    if (!m_shell.picture.isBehind()) showLines(lines());
 }
 
 void LessonTerminal::applyLayout() {

@@ -43,8 +43,8 @@ Announcer::Announcer(Shell& shell, const CaptionBar& captions)
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
     connect(&bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasBatch = true; });
-    connect(&shell, &Shell::refreshed, this, [this] {  // the caption is up to date by then
-        if (std::exchange(m_hasBatch, false)) tellNews();
+    connect(&shell, &Shell::refreshed, this, [this, &shell] {  // The caption is up to date by then.
+        if (!shell.picture.isBehind() && std::exchange(m_hasBatch, false)) tellNews();
     });
     connect(&shell.messages, &Messages::announced, this, &Announcer::say);
 }

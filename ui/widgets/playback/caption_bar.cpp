@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/caption_bar.h"
 
-#include "ui/features/course/lecture_cues.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/row_folding.h"
@@ -14,6 +13,7 @@
 #include "ui/widgets/shell/term_message.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/narration/reading_time.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/event_text.h"
@@ -141,16 +141,7 @@ void CaptionBar::addButton(QWidget* button) {
 
 int CaptionBar::captionHeight() const { return m_caption->maximumHeight(); }
 
-// A newcomer needs the words while the picture moves. Only a question and its answer wait for the picture.
-QString CaptionBar::comingCaption() const {
-    const Progress& progress = m_shell.progress();
-    if (!progress.keepsCaption || !m_run.playsToCaptions()) return {};
-    const LectureCues cues = lectureCuesAt(progress);
-    return cues.isNextPlain ? cues.next : QString();
-}
-
 QString CaptionBar::currentCaption() const {
-    if (QString coming = comingCaption(); !coming.isEmpty()) return coming;
     if (QString own = detourCaption(m_shell); !own.isEmpty()) return own;
     const TraceFeed& feed = m_shell.bench.feed;
     if (m_questions.isAtStart()) return {};
@@ -215,7 +206,7 @@ void CaptionBar::setLead(Lead lead) {
 }
 
 void CaptionBar::setRemark(const QString& remark) {
-    if (std::exchange(m_remark, remark) != remark) fitCaption();
+    if (std::exchange(m_remark, remark) != remark) refresh();
 }
 
 void CaptionBar::refresh() {
@@ -223,46 +214,85 @@ void CaptionBar::refresh() {
     const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright) !=
                            std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen, layout.isUpright);
     if (isResized) arrange();
-    if (m_options && !layout.options) m_options->hide();
-    m_position->setVisible(!layout.options || m_presents || m_isUpright);
+    // The options of a new question come on with its words.
+    const bool isBehind = m_shell.picture.isBehind();
+    const bool hasOptions = layout.options && m_options && (!isBehind || !m_options->isHidden());
+    if (m_options && !hasOptions) m_options->hide();
+    m_position->setVisible(!hasOptions || m_presents || m_isUpright);
     m_play->setVisible(!layout.isQuiet);
     m_speed->setVisible(!layout.isPhone && !m_play->isHidden());
     m_drawer->setVisible(!m_presents && !m_speed->isHidden());
-    if (m_options && layout.options) m_options->show();
+    if (hasOptions) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
     m_speed->setAccessibleDescription(m_speed->toolTip());
 
-    showClock();
     showHeading();
     auto* slider = findChild<Scrubber*>();
     slider->setVisible(m_shell.mode.state().followsLesson || !isOnDetour(m_shell));
     slider->setMinimumWidth(leastWidthOf(*slider, m_shell));
     // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
     const bool keepsRoom =
-        m_presents && m_options && !layout.options && (m_shell.mode.state().followsLesson || layout.isQuiet);
+        m_presents && m_options && !hasOptions && (m_shell.mode.state().followsLesson || layout.isQuiet);
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
     int height = m_textPixels * (m_presents ? 13 : 16) / 5;
     if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
     if (!m_isUpright) height += kept;
     if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
     m_caption->setFixedHeight(height);
-    m_publicText = currentCaption();
-    QString text = m_prompt.isEmpty() ? withAdvice(m_publicText) : m_prompt;
-    const bool hasLead = !text.isEmpty() && text == m_lead.caption;
-    if (hasLead) text = m_publicText = paragraphText({m_lead.verdict, text});
+
+    // A step that comes before the picture has reached the last one ends that motion, so its words are due now.
+    Words words = currentWords();
+    Words due = words;
+    if (isBehind) due = words.step == m_coming.step ? m_shown : m_coming;
+    m_coming = std::move(words);
+    showWords(due, isResized);
+}
+
+CaptionBar::Words CaptionBar::currentWords() const {
+    const TraceFeed& feed = m_shell.bench.feed;
+    const ClusterView& view = *feed.view();
+    const SimTime start = m_shell.progress().start.time;
+    const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
+    Words words{.step = view.step, .forClass = currentCaption(), .clock = elapsedText(view.now - since)};
+    words.text = m_prompt.isEmpty() ? withAdvice(words.forClass) : m_prompt;
+    const bool hasLead = !words.text.isEmpty() && words.text == m_lead.caption;
+    if (hasLead) words.text = words.forClass = paragraphText({m_lead.verdict, words.text});
     // The picture moves on below a caption that stays, so that caption is pale. A question is still open then.
-    const Narration narration = narrationOf(m_shell.bench.feed.trace());
-    const bool isComing = !comingCaption().isEmpty();
-    const bool isPast = m_shell.progress().keepsCaption && !narration.text && !narration.question && !isComing;
-    const char* pastTone = isPast ? "past" : "";
-    setStyleProperty(*m_caption, "verdict", QString::fromLatin1(hasLead ? m_lead.tone : pastTone));
-    const bool isNew = std::exchange(m_text, text) != text;
-    const bool isOfLesson = m_shell.mode.state().followsLesson && (narration.text || isComing);
-    const bool marksTerms = isOfLesson && !hasLead && m_prompt.isEmpty();
-    const bool changesMarks = std::exchange(m_marksTerms, marksTerms) != marksTerms;
-    if (isNew || isResized || changesMarks) fitCaption();
-    if (isNew) emit captionChanged(text);
+    const Narration narration = narrationOf(feed.trace());
+    if (m_shell.progress().keepsCaption && !narration.text && !narration.question) words.tone = "past";
+    if (hasLead) words.tone = m_lead.tone;
+    words.marksTerms = m_shell.mode.state().followsLesson && narration.text && !hasLead && m_prompt.isEmpty();
+    words.remark = m_prompt.isEmpty() && !m_presents ? m_remark : QString();
+    words.toRead = words.forClass;
+    if (m_shell.progress().comparison) {
+        words.toRead.clear();
+        for (const TraceFeed* side : {&feed, static_cast<const TraceFeed*>(&feed.beside())}) {
+            const QString own = headlineOf(narrationOf(side->trace()), side->trace(), *side->view(), side->progress());
+            if (own.size() > words.toRead.size()) words.toRead = own;
+        }
+    }
+    return words;
+}
+
+void CaptionBar::showWords(const Words& words, bool isResized) {
+    const Words before = std::exchange(m_shown, words);
+    m_clock->setVisible(!m_shell.showsReal() && !m_speed->isHidden());
+    m_clock->setText(words.clock);
+    if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
+        m_clock->setToolTip(tip);
+    setStyleProperty(*m_caption, "verdict", QString::fromLatin1(words.tone));
+    const bool isNew = words.text != before.text;
+    if (isNew || isResized || words.marksTerms != before.marksTerms || words.remark != before.remark) {
+        QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
+        font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
+        const bool hasRemark = !words.remark.isEmpty() && !words.text.isEmpty();
+        m_caption->setCaption(hasRemark ? paragraphText({words.text, words.remark}) : words.text,
+                              {font, std::max(1, m_textPixels), words.marksTerms});
+    }
+    if (words.toRead != before.toRead && m_shell.progress().playing)
+        m_shell.bench.client.post(BeginReading{words.step, readingTimeMs(words.toRead), m_shell.picture.isAnimated()});
+    if (isNew) emit captionChanged(words.text);
 }
 
 void CaptionBar::arrange() {
@@ -289,27 +319,9 @@ void CaptionBar::arrange() {
     if (!m_isUpright) m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
 }
 
-void CaptionBar::showClock() {
-    const ClusterView& view = *m_shell.bench.feed.view();
-    const SimTime start = m_shell.progress().start.time;
-    const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
-    m_clock->setVisible(!view.isReal() && !m_speed->isHidden());
-    m_clock->setText(elapsedText(view.now - since));
-    if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
-        m_clock->setToolTip(tip);
-}
-
-void CaptionBar::fitCaption() {
-    QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
-    font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
-    const bool hasRemark = !m_remark.isEmpty() && !m_text.isEmpty() && m_prompt.isEmpty() && !m_presents;
-    m_caption->setCaption(hasRemark ? paragraphText({m_text, m_remark}) : m_text,
-                          {font, std::max(1, m_textPixels), m_marksTerms});
-}
-
 CaptionBar::ForClass CaptionBar::forClass() const {
-    return {m_publicText, m_caption->property("verdict").toString(), m_clock->isHidden() ? QString() : m_clock->text(),
-            heading(), longestHeading()};
+    return {m_shown.forClass, m_caption->property("verdict").toString(),
+            m_clock->isHidden() ? QString() : m_clock->text(), heading(), longestHeading()};
 }
 
 }  // namespace zab

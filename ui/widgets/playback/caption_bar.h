@@ -34,7 +34,7 @@ public:
 
     CaptionBar(Shell& shell, const RunActions& run);
 
-    QString caption() const { return m_text; }
+    QString caption() const { return m_shown.text; }
     ForClass forClass() const;
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
@@ -53,8 +53,19 @@ signals:
     void captionChanged(const QString& caption);
 
 private:
-    /// The caption that the run is playing toward, if it may be shown already.
-    QString comingCaption() const;
+    /// All that the bar says about one point in the run.
+    struct Words {
+        std::int64_t step = 0;
+        QString text = {};
+        QString forClass = {};  ///< This is `text` without a prompt or advice.
+        QString toRead = {};    ///< Play waits for this. In a comparison, it is the longer of the branches' captions.
+        QString remark = {}, clock = {};
+        const char* tone = "";
+        bool marksTerms = false;
+    };
+
+    Words currentWords() const;
+    void showWords(const Words& words, bool isResized);
     QString currentCaption() const;
     QString withAdvice(const QString& caption) const;
     QString heading() const;
@@ -62,14 +73,12 @@ private:
     void showHeading();
     void refresh();
     void arrange();
-    void showClock();
-    void fitCaption();
 
     Shell& m_shell;
     const RunActions& m_run;
     const QuestionWalk& m_questions;
-    QString m_text;
-    QString m_publicText;  ///< This is m_text without a prompt or advice.
+    Words m_shown;
+    Words m_coming;  ///< These are shown once the picture has reached their step.
     CaptionLabel *m_heading, *m_caption;
     QHBoxLayout* m_captionRow;
     QLabel* m_clock;
@@ -79,7 +88,7 @@ private:
     QString m_prompt, m_remark;
     Lead m_lead;
     int m_textPixels = 0, m_controlPixels = 0;
-    bool m_presents = false, m_isUpright = false, m_marksTerms = false;
+    bool m_presents = false, m_isUpright = false;
 };
 
 }  // namespace zab

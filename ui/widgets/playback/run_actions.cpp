@@ -45,7 +45,7 @@ void RunActions::addSteps() {
                  .menu = {"simulate", 1}},
                 [this, &client] {
                     if (m_shell.progress().playing) return client.pause();
-                    if (!mayContinue()) return;
+                    if (skipsLastMotion() || !mayContinue()) return;
                     if (playsToCaptions()) goOn();
                     else client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
                 });
@@ -186,7 +186,16 @@ bool RunActions::playsToCaptions() const {
     return m_shell.mode.layout().isQuiet && (state.studies() || state.isStory) && m_size == Step::Normal;
 }
 
+// Play has paused at a caption that is not on the screen yet. A key that is meant to skip the motion must not pass it.
+bool RunActions::skipsLastMotion() const {
+    const TraceFeed& feed = m_shell.bench.feed;
+    if (!m_shell.picture.isBehind() || !feed.movement().isOfPlay || feed.progress().playing) return false;
+    m_shell.picture.settle();
+    return true;
+}
+
 void RunActions::goOn() {
+    if (skipsLastMotion()) return;
     if (m_sequel && m_sequel()) return;
     if (m_shell.part<QuestionWalk>().goOn()) return;
     if (isAtEndOfDetour(m_shell)) {
@@ -204,7 +213,7 @@ void RunActions::goOn() {
 }
 
 void RunActions::step(bool forward) {
-    if (forward && !mayContinue()) return;
+    if (forward && (skipsLastMotion() || !mayContinue())) return;
     LabClient& client = m_shell.bench.client;
     if (forward && m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
     if (playsToCaptions() && forward) return goOn();

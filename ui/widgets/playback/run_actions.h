@@ -67,6 +67,7 @@ public:
 
 private:
     bool mayContinue() const;
+    bool skipsLastMotion() const;
     void addSteps();
     void addStepSizes();
     void addSpeeds();

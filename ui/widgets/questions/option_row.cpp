@@ -61,6 +61,7 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
 }
 
 void OptionRow::refresh() {
+    if (m_shell.picture.isBehind() && m_poll.isRevealed()) return;
     m_count->setAllowed(!m_study.isAlone());
     arrange();
     for (std::size_t i = 0; i < m_tiles.size(); ++i) showTile(i);
@@ -142,6 +143,7 @@ void OptionRow::announce() {
             lines << tile->accessibleName() +
                          (m_poll.isRevealed() ? QStringLiteral("; ") + tile->accessibleDescription() : QString());
     const QString options = lines.join(QLatin1Char('\n'));
+    if (m_shell.picture.isBehind()) return;
     if (m_shell.bench.feed.waits() || m_shell.mode.layout().options == options.isEmpty()) return;
     if (std::exchange(m_announced, options) == options || options.isEmpty() || m_poll.isOnItsWay()) return;
     m_shell.messages.announce(m_shell.part<CaptionBar>().caption() + QLatin1Char('\n') + options);

@@ -38,7 +38,7 @@ QAction* TopicButtons::addButton(const QString& name) {
 }
 
 void TopicButtons::refresh() {
-    const ShownResult* result = m_chooser.result();
+    const ShownResult* result = m_shell.picture.isBehind() ? nullptr : m_chooser.result();
     if (!result && isAncestorOf(QApplication::focusWidget())) m_shell.frame.focusView();
     setVisible(result != nullptr);
     const ResultChoice choice = result ? result->choice : ResultChoice();

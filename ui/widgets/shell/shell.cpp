@@ -112,6 +112,7 @@ void Shell::finish() {
 
 void Shell::uninstall() {
     m_isReady = false;
+    picture = {};
     window.hide();
     while (!children().isEmpty()) delete children().last();
     while (auto* widget = window.findChild<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) delete widget;

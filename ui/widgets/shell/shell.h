@@ -29,6 +29,12 @@ public:
     Actions actions;
     Documents documents;
     Frame& frame;
+    /// The run is at a step before its picture gets there. Whatever tells of the step waits for the refresh after that.
+    struct Picture {
+        std::function<bool()> isBehind = [] { return false; };
+        std::function<bool()> isAnimated = [] { return false; };
+        std::function<void()> settle = [] {};
+    } picture;
 
     /// Call once, after all features are installed.
     void finish();

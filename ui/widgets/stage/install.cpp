@@ -144,6 +144,11 @@ void installStage(Shell& shell) {
     auto* stages = new TwinStages(shell.bench, shell.actions);
     shell.actions.addMenu({"view.options", QT_TRANSLATE_NOOP("Shell", "Appearance"), {"view", 40}});
     new ViewChooser(shell, *stages);
+    StageView& stage = stages->stage();
+    shell.picture = {
+        [&shell, &stage] { return stage.isBehind() || (stage.view() && stage.view() != shell.bench.feed.view()); },
+        [&stage] { return stage.isAnimated(); }, [&stage] { stage.settle(); }};
+    QObject::connect(&stage, &StageView::caughtUp, &shell, &Shell::refresh);
     const auto hidesPings = [stages] { return stages->stage().options().hidePings; };
     shell.actions.add({.id = "view.pings",
                        .label = QT_TRANSLATE_NOOP("Shell", "Show pings"),

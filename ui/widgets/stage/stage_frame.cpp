@@ -134,7 +134,8 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
 }
 
 void StageFrame::showWords(const Theme& theme, int height) {
-    m_sentence = headlineOf(narrationOf(m_feed.trace()), m_feed.trace(), *m_feed.view(), m_feed.progress());
+    if (!m_stage->isBehind())
+        m_sentence = headlineOf(narrationOf(m_feed.trace()), m_feed.trace(), *m_feed.view(), m_feed.progress());
     QFont font = wordsFont(theme);
     const auto overflows = [&] { return heightInFrame(m_sentence, font, width()) > height; };
     while (font.pixelSize() > m_name->fontInfo().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);

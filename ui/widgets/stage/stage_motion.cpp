@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // StageView decides here what moves: a step has a motion, and while time flows, things keep gliding to their places.
-#include "ui/views/motion/flow.h"
 #include "ui/views/time_mark.h"
 #include "ui/views/views.h"
 #include "ui/widgets/stage/stage_private.h"
@@ -14,10 +13,14 @@ void StageView::Private::startMotion(const Movement& how) {
         speedOfRest = how.speed;
         frame.start();
     }
-    if (!isAnimated || flows() || !q->isVisible() || scene.things.empty()) return;
-    StageScene shown = std::exchange(scene, {});
-    if (std::exchange(showsFlight, false)) shown = withMessagesInFlight(std::move(shown));
-    motion.start({pointOfScene, std::make_shared<const StageScene>(std::move(shown))}, how);
+    if (!isAnimated || flows() || !q->isVisible()) return;
+    if (!scene.things.empty()) {
+        optionsAtStart = optionsOfScene;
+        motion.start({pointOfScene, std::exchange(scene, {})}, how);
+    } else if (how.isStep) {
+        motion.extend(how);
+    }
+    isBehind = motion.isBehind();
     frame.start();
 }
 
@@ -31,29 +34,28 @@ void StageView::Private::advanceMotion() {
     const bool hasEnded = !motion.isRunning();
     if (hasEnded) frame.stop();
     if (isAnimated) redraw();
+    if (!motion.isBehind()) catchUp();
     if (hasEnded && !timeFlows && view) emit q->motionEnded(view->step);
+}
+
+void StageView::Private::catchUp() {
+    if (std::exchange(isBehind, false)) emit q->caughtUp();
 }
 
 const StageScene& StageView::Private::shownScene() {
     build(Built::Picture);
     if (!flows() && !motion.isRunning()) return scene;
     if (movingScene) return *movingScene;
-    if (flows()) {
-        showsFlight = view->traffic.isOn;
-        const StageScene& flowing = motion.flowToward(scene);
-        return movingScene.emplace(showsFlight ? withMessagesInFlight(flowing) : flowing);
-    }
+    if (flows()) return movingScene.emplace(motion.flowToward(scene));
     const auto buildInside = [this](const Keyframe& point) {
-        StageOptions inside = options;
-        inside.words = false;
-        inside.isInsideStep = true;
-        inside.stories.clear();  // They tell of the step's end.
+        const StageOptions inside = optionsInsideStep(optionsAtStart, options);
         ClusterView cluster = *point.view;
-        cluster.playing = view->playing;
+        cluster.playing = view->playing || motion.isOfPlay();
         return buildSplit(kinds, cluster, point.trace, inside, theme, sceneSize());
     };
     StageScene& moving = movingScene.emplace(motion.frame(pointOfScene, scene, buildInside));
-    // The mark says whether the run plays now, and not whether it did where the motion has begun.
+    // The mark says whether the run plays now, unless Play has paused at a step that the picture has yet to reach.
+    if (!view->playing && motion.isOfPlay() && motion.isBehind()) return moving;
     std::erase_if(moving.things, isTimeMark);
     std::ranges::copy_if(scene.things, std::back_inserter(moving.things), isTimeMark);
     return moving;

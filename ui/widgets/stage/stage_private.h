@@ -25,13 +25,14 @@ struct StageView::Private {
     Trace trace;
 
     StageScene scene;
-    Keyframe pointOfScene;  ///< It lags behind `view` until the scene is built again.
+    Keyframe pointOfScene;                        ///< It lags behind `view` until the scene is built again.
+    StageOptions optionsOfScene, optionsAtStart;  ///< The second are those of the scene where the motion has begun.
     /// The values rank how much of the scene has been built, and each level includes those below it.
     enum class Built : std::uint8_t { No = 0, Picture = 1, Words = 2 } built = Built::No;
     FramePainter painter;
     bool isAnimated = true;
-    bool timeFlows = false;    ///< See Movement::flows.
-    bool showsFlight = false;  ///< The last frame had its messages at their share of their flight time.
+    bool timeFlows = false;  ///< See Movement::flows.
+    bool isBehind = false;   ///< See StageView::isBehind().
     StepMotion motion;
     AnimationTimer restWithoutMotion;
     double speedOfRest = 1;
@@ -61,6 +62,7 @@ struct StageView::Private {
     const StageScene& shownScene();
     void startMotion(const Movement& how);
     void advanceMotion();
+    void catchUp();
     bool flows() const { return isAnimated && timeFlows; }
     void showChartSoon();
     void showChart();

@@ -43,6 +43,7 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
     const bool hasStepped = before && before->step != d->view->step;
     if (hasStepped) d->options.sequenceStart.reset();
     if (hasStepped || hasStopped) d->startMotion(movement);
+    if (movement.flows) d->isBehind = false;
     d->changed();
 }
 
@@ -87,9 +88,12 @@ bool StageView::isAnimated() const { return d->isAnimated; }
 
 bool StageView::isMoving() const { return d->motion.isRunning(); }
 
+bool StageView::isBehind() const { return d->isBehind; }
+
 void StageView::settle() {
     d->motion.stop();
     d->redraw();
+    d->catchUp();
 }
 
 void StageView::setSelection(const HitTarget& target) {
@@ -145,6 +149,7 @@ void StageView::Private::build(Built wanted) {
     options.words = wanted == Built::Words;
     scene = buildSplit(kinds, *view, trace, options, theme, sceneSize());
     pointOfScene = {view, trace};
+    optionsOfScene = options;
     built = wanted;
 }
 

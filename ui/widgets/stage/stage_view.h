@@ -49,6 +49,8 @@ public:
     void setAnimated(bool on);
     bool isAnimated() const;
     bool isMoving() const;
+    /// The picture is still on its way to the step that the run has made. It ends with caughtUp().
+    bool isBehind() const;
     /// Ends the motion of the last step.
     void settle();
     /// What the rest of the window has selected; emits nothing.
@@ -91,6 +93,7 @@ public slots:
 signals:
     /// paintScene() would now paint something else.
     void frameChanged();
+    void caughtUp();
     /// The picture of this step has come to rest.
     void motionEnded(std::int64_t step);
     void screenHeightChanged();

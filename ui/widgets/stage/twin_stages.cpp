@@ -34,6 +34,8 @@ TwinStages::TwinStages(const Workbench& bench, Actions& actions)
     other.installEventFilter(this);
     m_beside->installEventFilter(this);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &TwinStages::refresh);
+    for (const StageFrame* frame : {m_shown, m_beside})
+        connect(&frame->stage(), &StageView::caughtUp, this, &TwinStages::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &TwinStages::measureAnew);
     connect(&bench.appearance, &Appearance::languageChanged, this, &TwinStages::measureAnew);
     for (StageController* controller : {m_controller, m_besideController})

@@ -175,13 +175,14 @@ private slots:
         QCOMPARE(deck.lab().view().servers[0].state, ServerState::Looking);
     }
 
-    void trafficPlaysSteadilyThroughAFailover() {
+    void trafficPlaysOnThroughAFailover() {
         Deck deck("servers 5\nstart all\nrun 1s\ntraffic on\nrun 4s\ncrash S5\n");
         deck.playback.playScript();
         deck.playback.play(false);
-        deck.pass(20'000);
+        deck.pass(5000);
+        QVERIFY(!deck.lab().world().leader() && !deck.playback.flows());
+        deck.pass(55'000);
         QVERIFY(deck.playback.isPlaying());
-        QCOMPARE(deck.lab().world().now(), sec(5) + msec(static_cast<std::int64_t>(20'000 * kTrafficSpeed)));
         QVERIFY(deck.playback.subjectOf(deck.branches.shown()).verdict != kNoEvent);
     }
 
@@ -230,12 +231,13 @@ private slots:
         QCOMPARE(deck.lab().world().now(), msec(300));
     }
 
-    // Ten letters take the shortest time that any caption gets.
     void waitsAtACaptionForAsLongAsReadingTakes() {
         Deck deck(kTwoCaptions);
         deck.playback.setPacing({.unlimited = true}, true);
         deck.playback.play(false);
-        deck.pass(1590);
+        deck.pass(10);
+        deck.playback.beginReading(deck.step(), 2600, false);
+        deck.pass(2580);
         QVERIFY(deck.playback.isPlaying());
         QCOMPARE(deck.captions(), 1);
         QCOMPARE(deck.lab().world().now(), SimTime());

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The length that each hour states is computed from its words and its motion, on a clock that the test moves.
-#include "engine/runs/playback/movement.h"
+#include "engine/runs/playback/keyframes.h"
 #include "engine/runs/playback/playback.h"
 #include "tests/engine/script_of.h"
 #include "ui/features/course/skills.h"
 #include "ui/views/motion/motion.h"
 #include "ui/views/views.h"
+#include "ui/words/narration/reading_time.h"
 
 #include <QtTest>
 
@@ -14,20 +15,23 @@ using namespace zab;
 class TestPathLength : public QObject {
     Q_OBJECT
 
-    static constexpr double kWordsPerMinute = 120, kSecondsPerPicture = 5, kSecondsPerTask = 15;
+    static constexpr double kSecondsPerPicture = 5, kSecondsPerTask = 15;
 
     static double secondsToRead(const std::string& text) {
-        return static_cast<double>(std::ranges::count(text, ' ') + 1) * 60 / kWordsPerMinute;
+        constexpr double kOfNewcomer = 2.5;  // A newcomer reads this much more slowly than Play expects.
+        return kOfNewcomer * readingTimeMs(QString::fromStdString(text)) / 1000;
     }
     static double secondsAtRest(const Script& script) {
         double seconds = 0;
+        std::string words;
         for (const Statement& statement : script.statements) {
             const Say* caption = textOf(statement);
-            if (caption) seconds += secondsToRead(caption->text) + kSecondsPerPicture;
-            if (const auto* option = cueOf<Option>(statement)) seconds += secondsToRead(option->text);
+            if (caption) seconds += kSecondsPerPicture;
+            if (caption) words += caption->text + ' ';
+            if (const auto* option = cueOf<Option>(statement)) words += option->text + ' ';
             if ((caption && caption->asks()) || cueOf<Invitation>(statement)) seconds += kSecondsPerTask;
         }
-        return seconds;
+        return seconds + secondsToRead(words);
     }
     /// Returns how long the window moves its picture from `before` to the run's present step.
     static std::int64_t motionUs(const Keyframe& before, const Branches& branches) {
@@ -39,14 +43,10 @@ class TestPathLength : public QObject {
         const auto build = [&](const Keyframe& point) {
             return buildView(kind, *point.view, point.trace, options, Theme::light(), {1342, 520});
         };
-        const auto stillAt = [&](const Keyframe& point) {
-            return Still{std::make_shared<const StageScene>(build(point)), point.trace.size()};
-        };
-        const Still first = stillAt(before), last = stillAt(pointOf(run.lab));
-        options.isInsideStep = true;
-        std::vector<Still> stills =
-            stillsInside(before, run.lab.step(), keyframesSince(run.lab, before.view->step, first.events), build);
-        return static_cast<std::int64_t>(Motion(first, std::move(stills), last, run.lab.trace()).durationMs() * 1000);
+        const Still first(before, build(before)), last(pointOf(run.lab), build(pointOf(run.lab)));
+        options = optionsInsideStep(options, options);
+        const Movement step{.isStep = true, .keyframes = keyframesSince(run.lab, before.view->step, first.events())};
+        return static_cast<std::int64_t>(Motion(first, last, step, build).durationMs() * 1000);
     }
     static Keyframe pointOf(const Lab& lab) { return {std::make_shared<const ClusterView>(lab.view()), lab.trace()}; }
 

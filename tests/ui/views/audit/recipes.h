@@ -62,8 +62,7 @@ inline void auditLockArrows(const Picture& p, const RecipeView& recipe) {
                 has(recipe.wake.notified, way.client()) &&
                 joins(way, p.at("lock znode", recipe.wake.path), p.card(way.client())));
     }
-    p.at("lock wake", recipe.wake.path)
-        .reads<"a herd's notifications are counted">(R"(^(\d+) ×)", recipe.wake.notified.size());
+    p.one("lock wake").reads<"a herd's notifications are counted">(R"(^(\d+) ×)", recipe.wake.notified.size());
 }
 
 inline void auditLockFooter(const Picture& p, const RecipeView& recipe) {

@@ -184,9 +184,12 @@ inline void auditTree(const Picture& p) {
         p.whole.reads<"the tree is at its server's last applied zxid">(R"(^at zxid (\S+))", s.lastProcessed,
                                                                        s.lastProcessed != s.lastLogged);
     }
-    for (const Item& pill : p.all("event")) {
-        const PacketView* m = pill.target.kind == HitKind::Packet ? p.packetOf(pill) : nullptr;
-        if (!m) continue;
+    for (const Item& pill : p.all("message")) {
+        // On a wire, a notification is a dot at the left of the cards.
+        const PacketView* m = p.packetOf(pill);
+        if (!m || m->watchPath.empty() || p.all("znode").empty() ||
+            pill.route.last().x() < p.card(m->from).bounds.right())
+            continue;
         const auto count = std::ranges::count_if(
             p.cluster.packets, [m](const PacketView& other) { return other.to == m->to && !other.watchPath.empty(); });
         pill.holds<"a notification goes to its watcher">(Picture::distance(pill.route.last(), p.card(m->to).bounds) <

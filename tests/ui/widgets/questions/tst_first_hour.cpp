@@ -30,7 +30,7 @@ private slots:
         QCOMPARE(message("path"), QString());
     }
 
-    void aCaptionComesWithItsMotionButAnAnswerAfterIt() {
+    void aCaptionAndAnAnswerWaitForTheirPicture() {
         beginPath();
         const auto captionWhilePlaying = [this](Qt::Key key) {
             run().setPacing({Pacing::Mode::VirtualTime, 0.000001});
@@ -43,7 +43,8 @@ private slots:
             return during;
         };
         goTo("are its clients");
-        QVERIFY(captionWhilePlaying(Qt::Key_Right).startsWith("C1 claims the job"));
+        QVERIFY(captionWhilePlaying(Qt::Key_Right).contains("are its clients"));
+        QVERIFY(caption().startsWith("C1 claims the job"));
         press(Qt::Key_Right);
         QVERIFY(captionWhilePlaying(Qt::Key_1).endsWith("What will happen?"));
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/kit/keys.h"
+#include "ui/drawing/scene/keys.h"
 
 namespace zab {
 
@@ -37,7 +37,7 @@ QString watches(const std::string& path, WatchBand band) { return keyOf("watches
 
 QString received(ClientId client) { return keyOf("received", client.value); }
 
-QString lockPart(ClientId client) { return keyOf("lock part", client.value); }
+QString lockWake() { return keyOf("lock wake"); }
 
 QString queue(ServerId learner) { return keyOf("queue", learner.value); }
 

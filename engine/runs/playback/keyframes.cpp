@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/runs/playback/movement.h"
+#include "engine/runs/playback/keyframes.h"
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/lab/step_tracker.h"
+
+#include <algorithm>
+#include <set>
 
 namespace zab {
 namespace {
 
-constexpr std::size_t kMostKeyframes = 8;
 /// Nobody could follow the messages of a longer stretch, and replaying it would delay the step.
 constexpr EventId kLongestStretch = 4000;
 
@@ -16,7 +19,10 @@ std::vector<Keyframe> keyframesAt(Lab& copy, const std::vector<std::int64_t>& st
     keyframes.reserve(steps.size());
     for (const std::int64_t step : steps) {
         copy.seek(step);
-        keyframes.push_back({std::make_shared<const ClusterView>(copy.view()), copy.trace()});
+        auto view = std::make_shared<ClusterView>(copy.view());
+        // The steps of a steady load would only make the highlight flicker.
+        if (copy.steps()) view->subject = copy.steps()->mainSubject();
+        keyframes.push_back({std::move(view), copy.trace()});
     }
     return keyframes;
 }
@@ -26,16 +32,24 @@ std::vector<Keyframe> keyframesAt(Lab& copy, const std::vector<std::int64_t>& st
 std::vector<std::int64_t> keyframeSteps(const Lab& lab, EventId first) {
     const Trace& trace = lab.trace();
     if (trace.size() - first > kLongestStretch || first < trace.firstKept()) return {};
-    std::vector<EventId> arrivals;
+    std::vector<std::int64_t> moments, beforeHops;
+    EventId firstUnseen = first;
     for (EventId id = first; id < trace.size(); ++id) {
         const Event& e = trace.at(id);
-        const EventId firstUnseen = arrivals.empty() ? first : arrivals.back();
-        if (e.kind == EventKind::PacketDelivered && e.cause >= firstUnseen && !isNoise(e)) arrivals.push_back(id);
+        if (isNoise(e)) continue;
+        const std::int64_t step = lab.stepOf(id);
+        if (e.kind == EventKind::PacketDelivered && e.cause >= firstUnseen && !moments.empty()) {
+            beforeHops.push_back(moments.back());
+            firstUnseen = id;
+        }
+        if (step < lab.step() && (moments.empty() || moments.back() != step)) moments.push_back(step);
     }
-    std::vector<std::int64_t> steps;
-    for (const EventId arrival : std::span(arrivals).last(std::min(arrivals.size(), kMostKeyframes)))
-        steps.push_back(lab.stepOf(arrival) - 1);
-    return steps;
+    if (moments.size() <= kMostKeyframes) return moments;
+    const auto lastHops = std::span(beforeHops).last(std::min(beforeHops.size(), kMostKeyframes / 2));
+    std::set<std::int64_t> chosen(lastHops.begin(), lastHops.end());
+    const std::size_t others = kMostKeyframes - chosen.size();
+    for (std::size_t i = 0; i < others; ++i) chosen.insert(moments[i * moments.size() / others]);
+    return {chosen.begin(), chosen.end()};
 }
 
 std::vector<Keyframe> keyframesSince(const Lab& lab, std::int64_t step, EventId events) {

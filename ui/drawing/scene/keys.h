@@ -30,7 +30,8 @@ QString znode(const std::string& path);
 QString watches(const std::string& path, WatchBand band);
 /// The cell of a client's SendThread that shows the last packet.
 QString received(ClientId client);
-QString lockPart(ClientId client);
+/// The notification of the Locks view, once it has arrived.
+QString lockWake();
 QString queue(ServerId learner);
 bool isOfQueue(const QString& key);
 
