@@ -34921,6 +34921,11 @@ Screenshots: %1, saved in %2</source>
         <source>%1 per packet</source>
         <translation>每个数据包 %1</translation>
     </message>
+    <message>
+        <source>needs %1</source>
+        <comment>ACKs</comment>
+        <translation>需 %1 个</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -180,6 +180,7 @@ PacketView packetView(const World& world, const PendingInput& in, bool held) {
         else if (c->type == MessageType::ClientReply) p.xid = static_cast<const ClientReplyBody&>(*c->body).xid;
         else if (c->type == MessageType::ClientPing) p.xid = kPingXid;
         else if (c->type == MessageType::ClientWatchEvent) p.xid = kNotificationXid;
+        if (const auto* answer = dynamic_cast<const ClientReplyBody*>(c->body.get())) p.data = answer->reply.data.substr(0, 128);
         if (const auto* fired = dynamic_cast<const WatcherEventBody*>(c->body.get())) {
             p.watchEvent = watchEventName(fired->type);
             p.watchPath = fired->path;

@@ -163,6 +163,7 @@ struct PacketView {
     EventId event = kNoEvent;           ///< the PacketSent event
     std::int32_t xid = 0;               ///< between client and server: as in its header (-1, -2 and -4 are special); 0 = none
     std::string watchEvent = {}, watchPath = {};   ///< of a watch's notification: "NodeDataChanged", "/a"
+    std::string data = {};              ///< of a reply to getData: the beginning of the value
 };
 struct LinkView {
     ServerId a, b;                      ///< a < b

@@ -239,10 +239,10 @@ private slots:
     void aQueueShowsItsOrderOnAPhone() {
         tests::Moment waiting = captionsOf(courseLessons().at(5)).at(6);
         const QString plain = textOf(sceneOf(ViewKind::Writes, waiting, kPhoneSize));
-        QVERIFY2(plain.contains(QRegularExpression("P ?/b P ?/c P ?/d C ?/b C ?/c C ?/d")), qPrintable(plain));
+        QVERIFY2(plain.contains(QRegularExpression("P ?/b P ?/c P ?/d COM /b COM /c COM /d")), qPrintable(plain));
         waiting.options.details = {};
         const QString full = textOf(sceneOf(ViewKind::Writes, waiting, kPhoneSize));
-        QVERIFY2(full.contains(QRegularExpression("P ?1.3 P ?1.4 P ?1.5 C ?1.3")), qPrintable(full));
+        QVERIFY2(full.contains(QRegularExpression("P ?1.3 P ?1.4 P ?1.5 COM 1.3")), qPrintable(full));
     }
 };
 

@@ -90,6 +90,11 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
 }
 
 Tone toneOf(const Canvas& canvas, const ViewInput& in, const PacketView& packet) {
+    if (isRefusal(in, packet)) return canvas.solid(Ink::Down, Ink::OnDown);
+    if (packet.type == MessageType::ClientReply)
+        return {canvas.color(Ink::Surface), canvas.color(Ink::OnClient), canvas.color(Ink::OnClient)};
+    if (packet.type == MessageType::ClientRequest || packet.type == MessageType::Request)
+        return canvas.solid(Ink::OnClient, Ink::Surface);
     if (packet.type != MessageType::Proposal) return toneOf(canvas, packet.type);
     return toneOf(canvas, EntryState::Committed, entryInk(in, packet.zxid));
 }

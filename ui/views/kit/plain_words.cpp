@@ -54,6 +54,13 @@ QString carriedRequestWords(const ViewInput& in, const PacketView& packet) {
     return path.empty() ? QString() : shownCallWords(in, opName(opFamily(fields::Call{*made}.op())), path);
 }
 
+/// In a race, the class has to see whose request is ahead.
+QString ownedRequestWords(const ViewInput& in, const PacketView& packet) {
+    const QString words = carriedRequestWords(in, packet);
+    const Event* call = words.isEmpty() || !namesClients(in) ? nullptr : callCarriedBy(in, packet);
+    return call ? clientWord(call->actor.client()) + QStringLiteral(": ") + words : words;
+}
+
 ErrorCode errorCarriedBy(const ViewInput& in, const PacketView& packet) {
     const Event* reply = newestUpTo(in, packet.event, EventKind::ReplySent, [&](const Event& e) {
         return e.peer == packet.to && fields::Call{e}.xid() == packet.xid;
@@ -66,13 +73,14 @@ QString clientPacketWords(const ViewInput& in, const PacketView& packet) {
     if (!packet.watchPath.empty())
         return shortPathWord(packet.watchPath) + QLatin1Char(' ') + shownEventWord(in, packet.watchEvent);
     if (packet.type == MessageType::ClientRequest) return carriedRequestWords(in, packet);
-    if (packet.type == MessageType::ClientReply) return shownErrorWord(in, errorCarriedBy(in, packet));
-    return packetWord(packet, in.cluster.myIds);
+    if (packet.type != MessageType::ClientReply) return packetWord(packet, in.cluster.myIds);
+    const Event* read = packet.data.empty() ? nullptr : callCarriedBy(in, packet);
+    if (read) return holdingWord(std::string(in.trace.text(read->text)), packet.data);
+    return shownErrorWord(in, errorCarriedBy(in, packet));
 }
 
 QString serverPacketWords(const ViewInput& in, const PacketView& packet) {
     switch (packet.type) {
-        case MessageType::Request:
         case MessageType::Proposal: return carriedRequestWords(in, packet);
         case MessageType::Ack: return ViewText::tr("saved it");
         case MessageType::Commit: return ViewText::tr("it's final");
@@ -149,19 +157,39 @@ bool isShownPacket(const ViewInput& in, const PacketView& packet) {
 
 QString shownPacketWords(const ViewInput& in, const PacketView& packet) {
     QString name = packetWord(packet, in.cluster.myIds);
-    if (!packet.from.isServer() || !packet.to.isServer())
-        return in.shows(Detail::Calls) ? name : clientPacketWords(in, packet);
+    if (!packet.from.isServer() || !packet.to.isServer()) {
+        const bool isOfCall = packet.xid > 0;
+        const QString carried = isOfCall || !in.shows(Detail::Calls) ? clientPacketWords(in, packet) : QString();
+        return carried.isEmpty() && in.shows(Detail::Calls) ? name : carried;
+    }
+    if (packet.type == MessageType::Request) {
+        const QString carried = ownedRequestWords(in, packet);
+        return carried.isEmpty() && in.shows(Detail::Packets) && in.shows(Detail::Zxids) ? name : carried;
+    }
     if (packet.type == MessageType::Notification)
         return in.shows(Detail::Rounds) ? name
                                         : StageText::tr("vote %1").arg(serverWord(packet.voteLeader, in.cluster.myIds));
     if (Theme::packetInk(packet.type) == Ink::Sync) return name;
     if (!in.shows(Detail::Packets)) return serverPacketWords(in, packet);
     if (in.shows(Detail::Zxids)) return name;
-    if (packet.type == MessageType::Request) return carriedRequestWords(in, packet);
     return (name.section(QLatin1Char(' '), 0, 0) + QLatin1Char(' ') + shownWriteName(in, packet.zxid)).trimmed();
 }
 
+bool namesClients(const ViewInput& in) {
+    const auto counts = [&in](const ClientView& client) {
+        return in.isPlain() ? client.outstanding > 0 : client.alive && !client.isLeftOver;
+    };
+    return std::ranges::count_if(in.cluster.clients, counts) > 1;
+}
+
+bool isRefusedWrite(const ServerView& server, Zxid zxid) {
+    const LogCell* entry = entryAt(server.log, zxid);
+    return entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
+}
+
 bool isRefusal(const ViewInput& in, const PacketView& packet) {
+    const ServerView* leader = packet.type == MessageType::Proposal ? in.server(packet.from.server()) : nullptr;
+    if (leader) return isRefusedWrite(*leader, packet.zxid);
     return packet.type == MessageType::ClientReply && errorCarriedBy(in, packet) != ErrorCode::Ok;
 }
 

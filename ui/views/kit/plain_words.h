@@ -24,6 +24,10 @@ bool isShownPacket(const ViewInput& in, const PacketView& packet);
 QString shownPacketWords(const ViewInput& in, const PacketView& packet);
 /// The packet is a reply that reports an error.
 bool isRefusal(const ViewInput& in, const PacketView& packet);
+/// A refused write takes a zxid too, but only its error is logged and committed.
+bool isRefusedWrite(const ServerView& server, Zxid zxid);
+/// Several clients may have requests on their way, so each request says whose it is.
+bool namesClients(const ViewInput& in);
 /// The zxid, or else the path of the znode that the write changes. It is empty if there is none.
 QString shownWriteName(const ViewInput& in, Zxid zxid);
 

@@ -27,11 +27,12 @@ QueueCellWords queueCellWords(const Canvas& canvas, const QString& whole, double
     return {whole, {}, canvas.widthOf(whole, kQueueCellName) + 0.9};
 }
 
-/// "P1.3" or "P/a". A packet that has no initial keeps its words.
+/// "P1.3" or "COM /a". A packet that has no short name keeps its words.
 QString chipWords(const ViewInput& in, const PacketView& packet) {
     const QString brief = packetShortWord(packet, in.cluster.myIds);
-    if (!in.shows(Detail::Packets) || brief.indexOf(QLatin1Char(' ')) != 1) return shownPacketWords(in, packet);
-    return brief.front() + shownWriteName(in, packet.zxid);
+    const qsizetype letters = brief.indexOf(QLatin1Char(' '));
+    if (!in.shows(Detail::Packets) || letters < 0) return shownPacketWords(in, packet);
+    return brief.left(letters == 1 ? 1 : letters + 1) + shownWriteName(in, packet.zxid);
 }
 
 double widthOfCells(std::span<const QueueCellWords> cells) {
@@ -55,7 +56,7 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
     messages = messages.first(std::min(messages.size(), kMostCells));
     QueuePlan plan{.rowHeight = room.height()};
     for (const PacketView* packet : messages) {
-        const bool isPhrase = in.isPlain() && (!in.shows(Detail::Packets) || packet->type == MessageType::Request);
+        const bool isPhrase = (in.isPlain() && !in.shows(Detail::Packets)) || packet->type == MessageType::Request;
         plan.cells.push_back(queueCellWords(canvas, shownPacketWords(in, *packet), room.height(), isPhrase));
     }
     // A lesson speaks of each message in its queue, so there all of them count, except for pings at its end.

@@ -105,9 +105,8 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     lane.front = *share;
     const QLineF ahead = wayAhead(way, *share);
     const QRectF pill = centeredAt(ahead.p1(), size);
-    Tone tone = packet.type == MessageType::Notification ? candidateTone(canvas, packet.voteLeader)
-                                                         : toneOf(canvas, in, packet);
-    if (in.isPlain() && isRefusal(in, packet)) tone = canvas.solid(Ink::Down, Ink::OnDown);
+    const Tone tone = packet.type == MessageType::Notification ? candidateTone(canvas, packet.voteLeader)
+                                                               : toneOf(canvas, in, packet);
     beginMessage(canvas, in, packet, words.isEmpty() ? grown(pill, 0.15) : pill);
     canvas.travels(way);
     canvas.box(pill, packet.held || packet.stale ? Tone{canvas.plain().fill, tone.edge, canvas.plain().text} : tone,

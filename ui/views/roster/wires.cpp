@@ -4,13 +4,14 @@
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/queue_cells.h"
 #include "ui/views/kit/ways.h"
+#include "ui/words/text/stage_words.h"
 
 #include <map>
 
 namespace zab {
 namespace {
 
-constexpr double kWireTokenRadius = 0.68;
+constexpr double kWireTokenRadius = 0.72;
 
 /// From the client to the server. The wires of higher rows run further inside, so that few of them cross.
 QPolygonF wireOfRow(const Roster& roster, std::size_t index, ServerId server, double inset) {
@@ -50,12 +51,36 @@ QPolygonF wayOfDrawnClient(const Canvas& canvas, const Roster& roster, ClientId 
             {goal.right(), goal.center().y()}};
 }
 
-void drawWireToken(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QPolygonF& way,
-                   double distance) {
-    const QPointF center = pointAlong(way, distance);
-    Tone tone = canvas.solid(Ink::OnClient, Ink::Surface);
+struct WireToken {
+    const PacketView* packet = nullptr;
+    QPolygonF way;
+    QPointF center;
+    bool hasRoomForName = false;
+
+    bool isNear(QPointF place) const {
+        return std::max(std::abs(center.x() - place.x()), std::abs(center.y() - place.y())) <
+               2 * kWireTokenRadius + 0.05;
+    }
+};
+
+/// Wires run close together, so a token may have to stay back to be clear of those on the others.
+double clearDistanceOn(const QPolygonF& way, double distance, const std::vector<WireToken>& others) {
+    for (int step = 0; step < 8 && distance - 0.4 * step > 0; ++step) {
+        const QPointF place = pointAlong(way, distance - 0.4 * step);
+        if (std::ranges::none_of(others, [place](const WireToken& other) { return other.isNear(place); }))
+            return distance - 0.4 * step;
+    }
+    return distance;
+}
+
+void drawWireToken(Canvas& canvas, const ViewInput& in, const WireToken& token, bool isClear) {
+    const PacketView& packet = *token.packet;
+    const QPointF center = token.center;
+    Tone tone = packet.type == MessageType::ClientReply ? toneOf(canvas, in, packet)
+                                                        : canvas.solid(Ink::OnClient, Ink::Surface);
     const char* icon = packet.to.isServer() ? "chevron-up" : "chevron-down";
-    if (packet.type == MessageType::Disconnect) icon = "close";
+    if (packet.type == MessageType::ClientReply) icon = "check";
+    if (packet.type == MessageType::Disconnect || isRefusal(in, packet)) icon = "close";
     if (!packet.watchPath.empty()) {
         tone = canvas.solid(Ink::Looking, Ink::OnLooking);
         icon = "observer";
@@ -64,9 +89,13 @@ void drawWireToken(Canvas& canvas, const ViewInput& in, const PacketView& packet
     // Beside the tags of a partition, a narrow view leaves room only for a dot.
     const double radius = std::clamp(center.x() + 0.2, 0.25, kWireTokenRadius);
     beginMessage(canvas, in, packet, {center - QPointF(radius, radius), QSizeF(2, 2) * radius});
-    canvas.travels(way);
+    canvas.travels(token.way);
     canvas.circle(center, radius, tone, packet.held ? Edge::Dashed : Edge::Thin);
-    if (radius > 0.5) canvas.icon(center, 1, icon, tone.text);
+    const bool isNamed =
+        packet.type == MessageType::ClientRequest && isClear && token.hasRoomForName && namesClients(in) &&
+        canvas.text({center - QPointF(radius, radius), QSizeF(2, 2) * radius}, {clientWord(packet.from.client()), {}},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter}) > 0;
+    if (radius > 0.5 && !isNamed) canvas.icon(center, 1, icon, tone.text);
     if (isFocusedMessage(in, packet)) canvas.focus();
 }
 
@@ -74,7 +103,7 @@ void drawWireTokens(Canvas& canvas, const ViewInput& in, const Roster& roster, d
     constexpr int kMostOnWire = 2, kMostTokens = 24;
     std::map<std::pair<ActorId, ActorId>, std::vector<double>> drawn;  // how far along its wire each token is
     std::map<std::pair<ClientId, ServerId>, QPolygonF> ways;
-    int all = 0;
+    std::vector<WireToken> tokens;
     for (const PacketView& packet : in.cluster.packets) {
         if (packet.from.isServer() == packet.to.isServer()) continue;
         const ServerId server = (packet.to.isServer() ? packet.to : packet.from).server();
@@ -99,8 +128,15 @@ void drawWireTokens(Canvas& canvas, const ViewInput& in, const Roster& roster, d
         if (packet.from.isServer()) std::ranges::reverse(way);
         double distance = lengthOf(way) * shareOfLane(packet, in.cluster.now, 0.75);
         if (!ahead.empty()) distance = std::min(distance, ahead.back() - 2 * kWireTokenRadius - 0.1);
-        drawWireToken(canvas, in, packet, way, ahead.emplace_back(distance));
-        if (++all == kMostTokens) return;
+        ahead.push_back(clearDistanceOn(way, distance, tokens));
+        const QPointF center = pointAlong(way, ahead.back());
+        const bool isBesideCards = hasRow && inset == 0 && center.x() > 0.65 && center.x() < row->card.left() - 0.55;
+        tokens.push_back({&packet, way, center, !canvas.isNarrow() && (isBesideCards || !hasRow)});
+        if (std::ssize(tokens) == kMostTokens) break;
+    }
+    for (const WireToken& token : tokens) {
+        const auto isNear = [&token](const WireToken& other) { return &other != &token && other.isNear(token.center); };
+        drawWireToken(canvas, in, token, std::ranges::none_of(tokens, isNear));
     }
 }
 

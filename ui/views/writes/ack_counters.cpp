@@ -15,7 +15,8 @@ namespace {
 
 struct AckCountWords {
     QString full, brief;
-    QString terse = brief;  ///< This lies between the two.
+    QString terse = brief;  ///< This and the next lie between the two.
+    QString needs = brief;
 };
 
 /// During a reconfig, both server lists need their quorum.
@@ -32,18 +33,17 @@ AckCountWords ackCountWords(const AckCounter& counter, const ServerView& leader,
                 acksAgainstQuorum(old) + QLatin1Char(' ') + acksAgainstQuorum(next)};
     }
     const int count = static_cast<int>(proposal.acks.size()), needed = leader.needed;
-    return {ViewText::tr("has %1, needs %2").arg(count).arg(needed),
-            QStringLiteral("%1/%2").arg(count).arg(leader.voters), ViewText::tr("%1, needs %2").arg(count).arg(needed)};
+    return {ViewText::tr("has %1, needs %2").arg(count).arg(needed), acksAgainstQuorum({count, needed}),
+            ViewText::tr("%1, needs %2").arg(count).arg(needed), ViewText::tr("needs %1", "ACKs").arg(needed)};
 }
 
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
                      const QRectF& head) {
     const ProposalView& proposal = counter.proposal;
     const QString zxid = shownWriteName(in, proposal.zxid);
-    // A refused write takes a zxid too, but only its error is committed.
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
-    const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
-    const auto [count, brief, terse] = ackCountWords(counter, leader, isRefused);
+    const bool isRefused = isRefusedWrite(leader, proposal.zxid);
+    const auto [count, brief, terse, needs] = ackCountWords(counter, leader, isRefused);
     canvas.begin(keys::proposal(leader.id, proposal.zxid),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
@@ -51,6 +51,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     Tone tone = canvas.plain();
     const bool isFocus = focusedZxid(in, leader.id) == proposal.zxid;
     tone.edge = canvas.color(isFocus ? Ink::Leading : Ink::Line);
+    if (isRefused) tone = canvas.tinted(Ink::Down);
     canvas.box(head, tone, isFocus ? Edge::Bold : Edge::Thin, 0.4);
     const Type name{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     Type verdict = name;
@@ -67,11 +68,12 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
         write = writeWord(*entry).replace(QLatin1String("setData"), QLatin1String("set"));
         op = entry->path.empty() ? QString() : write.section(u' ', 0, 0).section(u'(', 0, 0);
         if (entry->op == OpCode::CreateSession) op = ViewText::tr("session");
+        if (isRefused && !counter.isCommitted) op = ViewText::tr("refused");
     }
     const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };
     if (canvas.text(lineOf(room, 0.08, 1.05), {after(write), after(op), zxid, {}}, name) == 0)
         canvas.userText(lineOf(room, 0.08, 1.05), zxid, name);
-    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, brief, {}}, verdict);
+    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, needs, brief, {}}, verdict);
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.

@@ -64,8 +64,8 @@ const char* shortName(MessageType type) {
         case MessageType::UpToDate: return "UPTO";
         case MessageType::Proposal: return "P";
         case MessageType::Ack: return "A";
-        case MessageType::Commit: return "C";
-        case MessageType::CommitAndActivate: return "C";
+        case MessageType::Commit:   // "C" would read as a client.
+        case MessageType::CommitAndActivate: return "COM";
         case MessageType::InformAndActivate:
         case MessageType::Inform: return "I";
         case MessageType::Request: return "REQ";
@@ -282,7 +282,7 @@ QString packetShortWord(const PacketView& packet, const MyIds& ids) {
     const char* name = shortName(packet.type);
     if (!name) return packetWord(packet, ids);
     const QString word = QString::fromLatin1(name);
-    return word.size() == 1 ? word + QLatin1Char(' ') + zxidWord(packet.zxid) : word;
+    return carriesZxid(packet.type) && (word.size() == 1 || word == u"COM") ? word + QLatin1Char(' ') + zxidWord(packet.zxid) : word;
 }
 
 namespace {

@@ -18,7 +18,7 @@ inline void auditProposal(const Picture& p, const Item& head) {
     const Zxid zxid = head.target.zxid;
     const ProposalView* open = findBy(leader.outstanding, zxid, &ProposalView::zxid);
     head.reads<"a proposal has its zxid">(R"(^(\d+\.\d+))", zxid);
-    head.saysOnlyIf<"only a committed proposal is done">("(committed|done|refused)$",
+    head.saysOnlyIf<"only a committed proposal is done">("(committed|done|(?:^|: )refused)$",
                                                          !open && zxid <= p.cluster.committed);
     if (const LogCell* entry = findBy(leader.log, zxid, &LogCell::zxid))
         head.reads<"a failed write is refused, although it commits">(
@@ -47,8 +47,10 @@ inline void auditProposal(const Picture& p, const Item& head) {
     if (!open) return;
     head.reads<"a proposal counts its ACKs against the quorum">(
         R"((?:^|: )(?:has )?(\d+), needs (\d+))", spell(open->acks.size(), leader.needed), !open->acks.empty());
-    head.reads<"a narrow proposal counts its ACKs out of all voters">(
-        R"((?:^|: )(\d+)/(\d+))", spell(open->acks.size(), leader.voters), !open->acks.empty());
+    head.reads<"a narrow proposal says how many ACKs it needs">(R"(^needs (\d+))", leader.needed);
+    if (open->lists.size() != 2)
+        head.reads<"the narrowest proposal compares its ACKs with the quorum">(
+            R"((?:^|: )(\d+)(?:<|≥)(\d+))", spell(open->acks.size(), leader.needed), !open->acks.empty());
     if (open->lists.size() != 2) return;
     const auto [old, oldNeeded] = open->lists[0];
     const auto [next, nextNeeded] = open->lists[1];

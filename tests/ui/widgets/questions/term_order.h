@@ -41,6 +41,7 @@ inline QSet<QString> termsOf(QString text) {
     static const QRegularExpression zxid(QStringLiteral(R"((?<![\d.])\d\.\d+(?!\d| ?(m?s\b|秒|毫秒)))"));
     static const QRegularExpression name(QStringLiteral(R"(\b([A-Z_]{3,}|[A-Za-z][a-z]+[A-Z]\w+|fsync\w*)\b)"));
     text.remove(everydayWords);
+    text.replace(QLatin1String("COM "), QLatin1String("COMMIT "));  // A crowded queue shortens it.
     QSet<QString> found;
     for (const TermUse& use : termsIn(text)) found << use.term->id;
     if (text.contains(zxid)) found << QStringLiteral("zxid");
