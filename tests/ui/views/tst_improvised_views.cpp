@@ -249,13 +249,15 @@ private slots:
         tests::OwnPlayer player(tests::scriptOf(m_start + m_locked + "C1 crash\n"));
         QVERIFY(player.play());
         const StageScene first = sceneOf(ViewKind::Locks, after(m_locked));
-        for (StageScene scene = first; !textAt(scene, keyOf("lock part", 2)).contains("HOLDS");) {
+        StageScene scene = first;
+        while (!textAt(scene, keyOf("lock part", 2)).contains("HOLDS")) {
+            for (const int client : {1, 2})
+                QCOMPARE(boundsOf(scene, keyOf("client", client)), boundsOf(first, keyOf("client", client)));
             QVERIFY(player.own.step() < 5000);
             player.own.stepInput();
             scene = sceneOf(ViewKind::Locks, tests::momentOf(player.own, "handover"));
-            for (const int client : {1, 2})
-                QCOMPARE(boundsOf(scene, keyOf("client", client)), boundsOf(first, keyOf("client", client)));
         }
+        QCOMPARE(boundsOf(scene, keyOf("client", 2)).left(), boundsOf(first, keyOf("client", 1)).left());
     }
 
     void aLockOutlivesItsOnlyClient() {

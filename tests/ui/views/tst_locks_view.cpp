@@ -151,12 +151,16 @@ private slots:
         };
         QVERIFY(hasStep("A notification about lock-…0000 is in flight to C2"));
         const StageScene last = locksOf(steps.back());
-        QCOMPARE(arrowsOf(last), QStringList({"C2 was notified about lock-…0000", "C3 watches lock-…0001"}));
+        QCOMPARE(arrowsOf(last), QStringList{"C3 watches lock-…0001"});
         QCOMPARE(textOfPart(last, 1, "/l"), "done");
         QCOMPARE(textOfPart(last, 2, "/l"), "HOLDS IT");
         QCOMPARE(textOfPart(last, 3, "/l"), "1 ahead of it");
         const HitTarget second{.kind = HitKind::Client, .client = ClientId{2}};
-        for (const tests::Moment& step : steps) QCOMPARE(locksOf(step).find(second)->bounds, last.find(second)->bounds);
+        const StageScene first = locksOf(steps.front());
+        for (const tests::Moment& step : steps)
+            if (textOfPart(locksOf(step), 2, "/l") != "HOLDS IT")
+                QCOMPARE(locksOf(step).find(second)->bounds, first.find(second)->bounds);
+        QCOMPARE(last.find(second)->bounds, first.find({.kind = HitKind::Client, .client = ClientId{1}})->bounds);
     }
 
     void aHerdTakesOneMoreStepThanAChain() {  // for all who have to wait again

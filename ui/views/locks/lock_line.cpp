@@ -2,6 +2,7 @@
 #include "ui/views/locks/lock_line.h"
 
 #include "engine/zookeeper/client/recipes/recipe_context.h"
+#include "ui/views/kit/leftovers.h"
 #include "ui/words/text/recipe_words.h"
 
 #include <unordered_map>
@@ -11,6 +12,16 @@ namespace {
 
 using LockPresence = LockColumn::Presence;
 
+/// At the result of a handover, the line has closed up. A lesson goes on to speak of the deleted znode, so it keeps it.
+bool hasClosedUp(const ViewInput& in, const RecipeView& recipe) {
+    const RecipeWake& wake = recipe.wake;
+    const auto holds = [&wake](const RecipePartView& part) {
+        return part.state == RecipeState::Holding && part.client == wake.received.front();
+    };
+    return isChain(recipe.kind) && wake.notified.size() == 1 && wake.received.size() == 1 &&
+           std::ranges::any_of(recipe.parts, holds) && !in.isPlain() && !isNarrated(in.trace);
+}
+
 /// Gives each znode a column, and puts each client below its own znode.
 class LockColumnMaker {
 public:
@@ -18,7 +29,8 @@ public:
         : m_recipe(recipe),
           m_clients(in.cluster.clients),
           m_server(in.server(recipe.server)),
-          m_isLine(isChain(recipe.kind)) {}
+          m_isLine(isChain(recipe.kind)),
+          m_hasClosedUp(hasClosedUp(in, recipe)) {}
 
     std::vector<LockColumn> make() {
         if (!m_isLine) add(m_recipe.path, presenceOfParent()).data = m_recipe.data;
@@ -28,7 +40,7 @@ public:
         }
         for (const RecipePartView& part : m_recipe.parts)
             if (!seat(part)) m_loose.push_back(&part);
-        addWakeSource();
+        if (!m_hasClosedUp) addWakeSource();
         addWatchedDeletions();
         seatDead();
         for (const RecipePartView& part : m_recipe.parts)
@@ -57,7 +69,7 @@ private:
     }
 
     bool seat(const RecipePartView& part) {
-        const std::string& own = part.znode.empty() && m_isLine ? part.deleted : part.znode;
+        const std::string& own = part.znode.empty() && m_isLine && !m_hasClosedUp ? part.deleted : part.znode;
         LockColumn* column = own.empty() ? unconfirmedZnodeOf(part) : find(own);
         if (!column && m_isLine && !own.empty()) {
             // The server that has created it may have crashed before another one has applied it.
@@ -118,7 +130,7 @@ private:
     const RecipeView& m_recipe;
     const std::vector<ClientView>& m_clients;
     const ServerView* m_server;
-    bool m_isLine;
+    bool m_isLine, m_hasClosedUp;
     std::vector<LockColumn> m_columns;
     std::unordered_map<std::string_view, std::size_t> m_byPath;  ///< until the columns are sorted
     std::vector<const RecipePartView*> m_loose;
@@ -168,7 +180,8 @@ void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe)
         if (!column.part) continue;
         const bool isNotified = std::ranges::find(wake.notified, column.client) != wake.notified.end();
         const bool isInFlight = isNotified && std::ranges::find(wake.received, column.client) == wake.received.end();
-        if (isNotified) line.notifications.push_back({i, byPath.at(wake.path), 1, isInFlight});
+        if (isNotified && byPath.contains(wake.path))
+            line.notifications.push_back({i, byPath.at(wake.path), 1, isInFlight});
         const auto watched = byPath.find(pathWatchedBy(in, recipe, *column.part));
         if (watched == byPath.end() || (isInFlight && watched->first == wake.path)) continue;
         const bool hasYetToFire = watched->first == wake.path && !isNotified;  // its server has not applied the change
