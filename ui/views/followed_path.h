@@ -12,8 +12,13 @@ bool isUsersZnode(const ClusterView& cluster, std::string_view path);
 /// Returns the followed path if the server cards should have a line for it, and otherwise an empty one.
 std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected);
 
-/// Only a client's own server has its watch and fires it, so the Tree view turns to that server. Returns the newest
-/// such event of the experiment, or nullptr if there is none, or if traffic would keep bringing new ones.
-const Event* newestWatchEvent(const ClusterView& cluster, const Trace& trace);
+/// Only a client's own server has its watch and fires it, so the Tree view turns to that server. It does so as soon
+/// as the client asks for the watch.
+struct WatchedServer {
+    EventId since = kNoEvent;
+    ServerId server = {};
+};
+/// Returns the newest in the experiment, or nothing if there is none, or if traffic would keep bringing new ones.
+std::optional<WatchedServer> newestWatchedServer(const ClusterView& cluster, const Trace& trace);
 
 }  // namespace zab

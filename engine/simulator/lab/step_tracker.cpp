@@ -301,7 +301,9 @@ ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
     // An action may be a click in the view, which must not move under the pointer. A partition is drawn in the
     // Overview.
     if (in.command && isOneOf<Partition>(*in.command)) return ViewKind::Overview;
-    if (in.command) return isOneOf<ClaimLock, StartRecipe>(*in.command) ? ViewKind::Locks : shown;
+    // A request has its view before it sets out, so that nothing is rearranged while it travels.
+    if (in.command && isOneOf<ClientCall>(*in.command) && in.world.leader()) return m_callView;
+    if (in.command) return isOneOf<ClaimLock, StartRecipe, LeaveRecipe>(*in.command) ? ViewKind::Locks : shown;
     if (topic == CatchUp || (topic == Synchronize && m_subject.election.isJoin && lacksWrites(group.event)))
         return hasLoggedWrite(in.world) ? ViewKind::Logs : shown;
     if (topic == Serve && shown == ViewKind::Logs) return shown;

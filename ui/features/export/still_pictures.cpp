@@ -49,8 +49,9 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
             scenario.shown.clients.empty() ? nullptr : clientIn(*still.view, scenario.shown.clients.front());
         shown && shown->connected)
         options.treeServer = shown->server;
-    const Event* watch = branch.tells ? nullptr : newestWatchEvent(*still.view, still.trace);
-    if (watch) options.treeServer = watch->actor.server();
+    const std::optional<WatchedServer> watch =
+        branch.tells ? std::nullopt : newestWatchedServer(*still.view, still.trace);
+    if (watch) options.treeServer = watch->server;
     if (!look.view) return options;
     options.hidePings = !look.view->pings;
     if (!watch || look.view->selection.server) options.treeServer = look.view->treeServer;

@@ -218,7 +218,9 @@ std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerVi
     for (const ClientView& client : in.cluster.clients) {
         // A client that a lesson names keeps its place even after it has closed, so that no other card moves.
         const bool isNamed = in.isPlain() && std::ranges::count(in.options.opened, client.id) > 0;
-        const bool isAtTree = involved.contains(client.id) || in.cluster.traffic.has(client.id) ||
+        const bool asksForWatch = std::ranges::any_of(client.pending, &ClientCallView::watch) ||
+                                  std::ranges::any_of(client.outgoing, &ClientCallView::watch);
+        const bool isAtTree = involved.contains(client.id) || asksForWatch || in.cluster.traffic.has(client.id) ||
                               !client.watches.empty() || hasSessionAtTree(in, shown, client);
         if (isNamed || (isOnStage(client) && isAtTree)) clients.push_back(&client);
     }

@@ -190,8 +190,8 @@ void StageController::showVariants() {
 // A watch is kept only by the client's own server, so a lesson about that client needs that server's tree.
 void StageController::followShownClient() {
     const TraceFeed& feed = m_bench.feed;
-    const Event* watch = m_isBeside || feed.progress().branch.tells ? nullptr : newestWatchEvent(*feed.view(), feed.trace());
-    if (watch && std::exchange(m_followedWatch, watch->id) != watch->id) m_bench.lens.setTreeServer(watch->actor.server());
+    const std::optional<WatchedServer> watch = m_isBeside || feed.progress().branch.tells ? std::nullopt : newestWatchedServer(*feed.view(), feed.trace());
+    if (watch && std::exchange(m_followedWatch, watch->since) != watch->since) m_bench.lens.setTreeServer(watch->server);
     const std::vector<ClientId>& shown = scenario().shown.clients;
     const ClientView* client = shown.empty() || m_isBeside ? nullptr : clientIn(*m_bench.feed.view(), shown.front());
     const ServerId server = client && client->connected ? client->server : ServerId();

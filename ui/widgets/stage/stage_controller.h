@@ -70,7 +70,7 @@ private:
     ClientStories m_stories;
     std::string m_called;   ///< BranchInfo::path as it was last seen
     std::string m_followed;                     ///< the znode that a person has selected, read or written last
-    EventId m_followedWatch = kNoEvent;         ///< See newestWatchEvent().
+    EventId m_followedWatch = kNoEvent;         ///< See newestWatchedServer().
     ServerId m_serverOfShown;                   ///< The script's first shown client was last seen there.
     bool m_begins = true;                       ///< no view of this run has been shown yet
     std::pair<HitTarget, Selection> m_chosen;   ///< what was chosen on the stage last, and what it stands for
