@@ -26539,6 +26539,14 @@ Screenshots: %1, saved in %2</source>
         <source>Asks a new question with different numbers, and then continues</source>
         <translation>用另一组数字出一道新题，然后继续</translation>
     </message>
+    <message>
+        <source>Click Next to see what happens.</source>
+        <translation>单击“下一步”，看看会发生什么。</translation>
+    </message>
+    <message>
+        <source>Click Play or Next to see what happens.</source>
+        <translation>单击“播放”或“下一步”，看看会发生什么。</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>

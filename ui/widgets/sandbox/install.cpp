@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does to an ensemble: requests, faults, set-up and real clients.
 #include "engine/core/platform/browser.h"
+#include "engine/simulator/world/command_traits.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -83,11 +84,24 @@ void addNewExperiment(Shell& shell) {
         [&shell] { shell.bench.client.startOver(); });
 }
 
+/// A fault leaves the run paused, so that a class can predict what follows.
+QString invitationAfterFault(const Shell& shell) {
+    const TraceFeed& feed = shell.bench.feed;
+    const Progress& progress = feed.progress();
+    if (progress.playing || !progress.actions || progress.actions->empty() || !progress.branch.script) return {};
+    const BranchInfo::UserAction& last = progress.actions->back().last;
+    const bool isJustGiven = last.command && feed.view()->step == last.step + 1;
+    if (!isJustGiven || !traitsOf(*last.command, progress.branch.script->scenario).isFaultOrRepair()) return {};
+    if (shell.mode.layout().isQuiet) return QCoreApplication::translate("Shell", "Click Next to see what happens.");
+    return QCoreApplication::translate("Shell", "Click Play or Next to see what happens.");
+}
+
 void addRemarksToCaption(Shell& shell) {
     auto& caption = shell.part<CaptionBar>();
-    QObject::connect(&shell, &Shell::refreshed, &caption, [&feed = shell.bench.feed, &caption] {
+    QObject::connect(&shell, &Shell::refreshed, &caption, [&shell, &feed = shell.bench.feed, &caption] {
         QString invitation = invitationAtStartingState(feed);
         if (invitation.isEmpty()) invitation = invitationUnderTraffic(feed);
+        if (invitation.isEmpty()) invitation = invitationAfterFault(shell);
         caption.setRemark(invitation.isEmpty() ? remarkOnAddedClients(feed) : invitation);
     });
 }

@@ -2,6 +2,8 @@
 // A lecturer steps through elections in the sandbox, and nothing moves under the pointer.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 
+#include <QLabel>
+
 using namespace zab;
 
 class TestLectureSteps : public LectureFixture {
@@ -23,6 +25,15 @@ class TestLectureSteps : public LectureFixture {
 private slots:
     void init() { openSandbox(); }
     void cleanup() { dropWindow(); }
+
+    void aCrashStaysPausedAndOnlyTheLecturerReadsWhatToPress() {
+        const auto shownCaption = [this] { return m_window->findChild<QLabel*>("caption")->text(); };
+        clickPower(5);
+        QVERIFY(!progress().playing && shownCaption().contains("Click Play or Next"));
+        QCOMPARE(part<CaptionBar>().forClass().caption, "S5 crashed.");
+        click("run.next");
+        QVERIFY(!shownCaption().contains("Click"));
+    }
 
     void eachCaptionOfAFailoverSumsUpAStage() {
         clickPower(5);
