@@ -4,6 +4,8 @@
 #include "ui/drawing/theme/icons.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/features/plans/side_plan.h"
+#include "ui/views/kit/candidates.h"
+#include "ui/views/kit/ways.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/words/text/stage_words.h"
 
@@ -175,20 +177,31 @@ void LivePicture::paintEvent(QPaintEvent*) {
     for (const LinkView& link : view.links)
         if (formsRing(view) && link.connected && areLinked(view, link.a, link.b))
             painter.drawLine(cardOf(link.a).center(), cardOf(link.b).center());
-    painter.setPen(Qt::NoPen);
-    for (const PacketView& packet : view.packets) {
-        if (!packet.from.isServer() || !packet.to.isServer()) continue;
-        if (packet.departs > view.now || packet.due <= packet.departs) continue;
-        const double way =
-            static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);
-        const QRectF from = cardOf(packet.from.server());
-        const ServerView& sender = view.servers.at(static_cast<std::size_t>(packet.from.value - 1));
-        painter.setBrush(packet.type == MessageType::Notification ? candidateColor(packet.voteLeader, theme.isDark())
-                                                                  : theme.server(sender.life, sender.state));
-        painter.drawEllipse(QLineF(from.center(), cardOf(packet.to.server()).center()).pointAt(way), from.height() / 7,
-                            from.height() / 7);
-    }
+    for (const PacketView& packet : view.packets)
+        if (packet.from.isServer() && packet.to.isServer() && packet.departs <= view.now) paintPacket(painter, packet);
     for (const ServerView& server : view.servers) paintCard(painter, server);
+}
+
+// A vote names its candidate. Each direction has its own lane, so that votes which meet stay readable.
+void LivePicture::paintPacket(QPainter& painter, const PacketView& packet) const {
+    const Theme& theme = m_appearance.theme();
+    const QRectF from = cardOf(packet.from.server());
+    const bool isVote = packet.type == MessageType::Notification;
+    const double radius = from.height() / (isVote ? 4.6 : 7);
+    const QPolygonF lane = rightLaneOf({from.center(), cardOf(packet.to.server()).center()}, isVote ? radius : 0);
+    const QPointF place = pointAlong(lane, lengthOf(lane) * shareOfWay(packet, view().now));
+    const ServerView& sender = *serverIn(view(), packet.from);
+    const Tone vote = candidateTone(Canvas(theme, size(), false), packet.voteLeader);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(isVote ? vote.fill : theme.server(sender.life, sender.state));
+    painter.drawEllipse(place, radius, radius);
+    if (!isVote || !packet.voteLeader) return;
+    QFont font = theme.font(FontRole::Strong);
+    font.setPixelSize(std::max(1, qRound(1.05 * radius)));
+    painter.setFont(font);
+    painter.setPen(vote.text);
+    painter.drawText(QRectF(place - QPointF(radius, radius), QSizeF(2, 2) * radius), Qt::AlignCenter,
+                     serverWord(packet.voteLeader, view().myIds));
 }
 
 void LivePicture::paintCard(QPainter& painter, const ServerView& server) const {

@@ -52,6 +52,7 @@ private:
     void wake();
     void advance();
     void showButtons();
+    void paintPacket(QPainter& painter, const PacketView& packet) const;
     void paintCard(QPainter& painter, const ServerView& server) const;
 
     const Appearance& m_appearance;
