@@ -27174,10 +27174,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 收不到 %2 的消息了，但会一直等到超时。</translation>
     </message>
     <message>
-        <source>%1 noticed that its connection to %2 had closed, and started looking for a leader.</source>
-        <translation>%1 发现与 %2 的连接已关闭，开始寻找 leader。</translation>
-    </message>
-    <message>
         <source>%1 had not heard from %2 in time, so it started looking for a leader.</source>
         <translation>%1 未能及时收到 %2 的消息，于是开始寻找 leader。</translation>
     </message>
@@ -27210,32 +27206,16 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 追上了 %2，开始为客户端服务。</translation>
     </message>
     <message>
-        <source>A quorum has %1&apos;s history, so %1 is the leader of epoch %3. %2 started serving clients.</source>
-        <translation>过半服务器已有 %1 的历史，所以 %1 是 epoch %3 的 leader。%2 开始为客户端服务。</translation>
-    </message>
-    <message>
         <source>%1 started a new election round and voted for itself.</source>
         <translation>%1 开始了新的选举轮次，并投票给自己。</translation>
-    </message>
-    <message>
-        <source>%1 started a new election round. Each voted for itself and told the others.</source>
-        <translation>%1 开始了新的选举轮次，各自投票给自己并通知其他服务器。</translation>
     </message>
     <message>
         <source>%1 heard of round %2, which is newer, and started counting again.</source>
         <translation>%1 得知选举已进入第 %2 轮，于是重新计票。</translation>
     </message>
     <message>
-        <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
-        <translation>%1 发现 %2 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
-    </message>
-    <message>
         <source>%1 heard from a quorum that %2 is already the leader, and stopped looking.</source>
         <translation>%1 从过半服务器得知 %2 已经是 leader，于是不再寻找。</translation>
-    </message>
-    <message>
-        <source>No better vote arrived, so %1 chose %2 as the leader.</source>
-        <translation>没有更好的选票到达，所以 %1 选定 %2 为 leader。</translation>
     </message>
     <message>
         <source>%1 loaded the snapshot from %2.</source>
@@ -27254,10 +27234,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 把请求转发给了 leader %2。</translation>
     </message>
     <message>
-        <source>%1 replied to %2 from its own tree, without asking any other server.</source>
-        <translation>%1 用自己的数据树应答了 %2，没有询问其他服务器。</translation>
-    </message>
-    <message>
         <source>%1 rejected the request. Even so, the request gets a zxid and is logged.</source>
         <translation>%1 拒绝了该请求。即便如此，该请求仍会得到一个 zxid 并记入日志。</translation>
     </message>
@@ -27268,10 +27244,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 received PROPOSAL %2, too.</source>
         <translation>%1 也收到了 PROPOSAL %2。</translation>
-    </message>
-    <message>
-        <source>%1 logged write %2 and sent an ACK.</source>
-        <translation>%1 把写入 %2 记入日志，并发送了 ACK。</translation>
     </message>
     <message>
         <source>%1 counted the ACKs for %2: %3 so far, %4 needed.</source>
@@ -27342,18 +27314,6 @@ Screenshots: %1, saved in %2</source>
         <translation>在 %1 见过的选票中，投给 %2 的最好：历史相同，myid 更大。于是 %1 改投。</translation>
     </message>
     <message>
-        <source>%1 switched to %2, which has the largest id among the servers with the newest history so far.</source>
-        <translation>在目前 epoch 和 zxid 都最大的服务器中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
-    </message>
-    <message>
-        <source>%1 compared logs with %2. Nothing was missing, so it sent an empty DIFF.</source>
-        <translation>%1 与 %2 比较了日志。没有缺失，所以发送了空的 DIFF。</translation>
-    </message>
-    <message>
-        <source>%1 picked epoch %2, one higher than any epoch its quorum had accepted.</source>
-        <translation>%1 选定了 epoch %2，比支持它的过半服务器接受过的任何 epoch 都大。</translation>
-    </message>
-    <message>
         <source>%1 tried to connect to %2, which does not answer.</source>
         <translation>%1 尝试连接 %2，但它没有回应。</translation>
     </message>
@@ -27366,17 +27326,57 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 等待更多选票，但没有等到。%2 目前还未过半。</translation>
     </message>
     <message>
-        <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
-        <comment>several servers</comment>
-        <translation>%1 都发现 %2 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
-    </message>
-    <message>
         <source>%1&apos;s old session ended, and any ephemeral znodes that it owned were deleted.</source>
         <translation>%1 的旧会话结束了，该会话拥有的临时节点都被删除。</translation>
     </message>
     <message>
         <source>%2 has the newest history so far, by epoch and then by zxid, so %1 switched to %2.</source>
         <translation>先比 epoch、再比 zxid，%2 的历史目前最新，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2 lacked nothing, so %1 sent an empty DIFF.</source>
+        <translation>%2 没有缺失写入，所以 %1 发送了空的 DIFF。</translation>
+    </message>
+    <message>
+        <source>%1 started a new round. Each voted for itself.</source>
+        <translation>%1 开始新一轮选举，各自投票给自己。</translation>
+    </message>
+    <message>
+        <source>%1 counted a quorum for %2 and began a short wait.</source>
+        <translation>%1 发现 %2 已得票过半，于是稍作等待。</translation>
+    </message>
+    <message>
+        <source>%1 counted a quorum for %2 and began a short wait.</source>
+        <comment>several servers</comment>
+        <translation>%1 都发现 %2 已得票过半，于是稍作等待。</translation>
+    </message>
+    <message>
+        <source>%1 picked epoch %2, one higher than any in its quorum.</source>
+        <translation>%1 选定 epoch %2，比过半服务器中最高的 epoch 大 1。</translation>
+    </message>
+    <message>
+        <source>%1 logged %2 and sent an ACK.</source>
+        <translation>%1 把 %2 记入日志，并发送了 ACK。</translation>
+    </message>
+    <message>
+        <source>A quorum has %1&apos;s history, so %1 leads epoch %3. %2 started serving.</source>
+        <translation>过半服务器已有 %1 的历史，%1 成为 epoch %3 的 leader。%2 开始服务。</translation>
+    </message>
+    <message>
+        <source>%1 replied to %2 from its own tree, asking nobody.</source>
+        <translation>%1 直接用自己的数据树应答了 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection to %2 closed, so it started looking.</source>
+        <translation>%1 与 %2 的连接已关闭，于是开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 switched to %2: newest history so far, then largest id.</source>
+        <translation>目前历史最新的服务器中 %2 的 myid 最大，%1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>No better vote arrived, so %1 chose %2.</source>
+        <translation>没有更好的选票，于是 %1 选定 %2 为 leader。</translation>
     </message>
 </context>
 <context>

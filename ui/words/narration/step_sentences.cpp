@@ -71,8 +71,7 @@ QString StepText::ofNotice() const {
     if (!why) return {};
     switch (why->rule) {
         case LeaderConnectionLost:
-            return say(tr("%1 noticed that its connection to %2 had closed, and started looking for a leader."), m_who,
-                       name(why->peer));
+            return say(tr("%1's connection to %2 closed, so it started looking."), m_who, name(why->peer));
         case LeaderReadTimeout:
             return say(tr("%1 had not heard from %2 in time, so it started looking for a leader."), m_who,
                        name(why->peer));
@@ -103,8 +102,7 @@ QString StepText::ofComparison() const {
     if (hasDecided(RuleId::WithoutVoteOrder))
         return say(tr("%2 has the largest id, and only ids count here, so %1 switched to %2."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
-        return say(tr("%1 switched to %2, which has the largest id among the servers with the newest history so far."),
-                   m_who, m_candidate);
+        return say(tr("%1 switched to %2: newest history so far, then largest id."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
         return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2."),
                    m_who, m_candidate, zxid(vote.zxid()));
@@ -121,8 +119,7 @@ QString StepText::ofComparison() const {
 }
 
 QString StepText::ofSynchronization() const {
-    if (!lacksWrites(m_event))
-        return say(tr("%1 compared logs with %2. Nothing was missing, so it sent an empty DIFF."), m_candidate, m_who);
+    if (!lacksWrites(m_event)) return say(tr("%2 lacked nothing, so %1 sent an empty DIFF."), m_candidate, m_who);
     std::array<std::vector<ActorId>, 4> byMode;
     for (const ActorId learner : m_step.actors) {
         const Event* plan =
@@ -143,8 +140,7 @@ QString StepText::ofSynchronization() const {
 QString StepText::ofService() const {
     if (m_event.kind != EventKind::LeaderEstablished)
         return say(tr("%1 caught up with %2 and started serving clients."), m_who, m_candidate);
-    return say(tr("A quorum has %1's history, so %1 is the leader of epoch %3. %2 started serving clients."),
-               m_candidate, m_who)
+    return say(tr("A quorum has %1's history, so %1 leads epoch %3. %2 started serving."), m_candidate, m_who)
         .arg(fields::Established{m_event}.epoch());
 }
 
@@ -153,7 +149,7 @@ QString StepText::ofElection() const {
         case StepTopic::Notice: return ofNotice();
         case StepTopic::VoteForSelf:
             return say((isOfOne() ? tr("%1 started a new election round and voted for itself.")
-                                  : tr("%1 started a new election round. Each voted for itself and told the others.")),
+                                  : tr("%1 started a new round. Each voted for itself.")),
                        m_who);
         case StepTopic::NewRound:
             return say(tr("%1 heard of round %2, which is newer, and started counting again."), m_who)
@@ -162,19 +158,15 @@ QString StepText::ofElection() const {
         case StepTopic::Stall:
             return say(tr("%1 waited for more votes, but none came. %2 has no quorum so far."), m_who, m_candidate);
         case StepTopic::Quorum:
-            return say(
-                isOfOne()
-                    ? tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.")
-                    : tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.",
-                         "several servers"),
-                m_who, m_candidate);
+            return say(isOfOne() ? tr("%1 counted a quorum for %2 and began a short wait.")
+                                 : tr("%1 counted a quorum for %2 and began a short wait.", "several servers"),
+                       m_who, m_candidate);
         case StepTopic::Join:
             return say(tr("%1 heard from a quorum that %2 is already the leader, and stopped looking."), m_who,
                        m_candidate);
-        case StepTopic::Wait:
-            return say(tr("No better vote arrived, so %1 chose %2 as the leader."), m_who, m_candidate);
+        case StepTopic::Wait: return say(tr("No better vote arrived, so %1 chose %2."), m_who, m_candidate);
         case StepTopic::NewEpoch:
-            return say(tr("%1 picked epoch %2, one higher than any epoch its quorum had accepted."), m_who)
+            return say(tr("%1 picked epoch %2, one higher than any in its quorum."), m_who)
                 .arg(fields::Established{m_event}.epoch());
         case StepTopic::Synchronize: return ofSynchronization();
         case StepTopic::CatchUp:
@@ -215,8 +207,7 @@ QString StepText::ofWrite() const {
             const Event* request =
                 newest(m_step.first, [](const Event& e) { return e.message == MessageType::ClientRequest; });
             if (!request || m_event.rule != RuleId::ReadLocal) return {};
-            return say(tr("%1 replied to %2 from its own tree, without asking any other server."), m_who,
-                       name(request->peer));
+            return say(tr("%1 replied to %2 from its own tree, asking nobody."), m_who, name(request->peer));
         }
         case StepTopic::Proposed:
             if (m_event.rule != RuleId::RequestFails) return {};
@@ -224,7 +215,7 @@ QString StepText::ofWrite() const {
         case StepTopic::FirstReceived:
             return say(tr("%1 was the first follower to receive PROPOSAL %2."), m_who, write);
         case StepTopic::Received: return say(tr("%1 received PROPOSAL %2, too."), m_who, write);
-        case StepTopic::Acked: return say(tr("%1 logged write %2 and sent an ACK."), m_who, write);
+        case StepTopic::Acked: return say(tr("%1 logged %2 and sent an ACK."), m_who, write);
         case StepTopic::Counted:
             if (acks.needsTwoQuorums()) return {};
             return tr("%1 counted the ACKs for %2: %3 so far, %4 needed.")

@@ -39,8 +39,9 @@ private slots:
         clickPower(5);
         QCOMPARE(shown(), ViewKind::Overview);
         QStringList captions;
-        for (const char* words : {"its connection to S5", "S1, S2, S3, and S4 started", "S1, S2, and S3 switched to S4",
-                                  "a quorum of votes for S4", "chose S4", "S4 picked epoch 2", "DIFF", "S4"}) {
+        for (const char* words :
+             {"connection to S5 closed", "S1, S2, S3, and S4 started", "S1, S2, and S3 switched to S4",
+              "a quorum for S4", "chose S4", "S4 picked epoch 2", "DIFF", "S4"}) {
             click("run.next");
             QVERIFY2(caption().contains(words), qPrintable(caption()));
             QVERIFY(isAt(static_cast<ElectionStage>(captions.size())) && shown() == ViewKind::Election);
