@@ -90,6 +90,8 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
 }
 
 Tone toneOf(const Canvas& canvas, const ViewInput& in, const PacketView& packet) {
+    if (isOfBackgroundWrite(in, packet))
+        return {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
     if (isRefusal(in, packet)) return canvas.solid(Ink::Down, Ink::OnDown);
     if (packet.type == MessageType::ClientReply)
         return {canvas.color(Ink::Surface), canvas.color(Ink::OnClient), canvas.color(Ink::OnClient)};

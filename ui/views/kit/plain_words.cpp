@@ -3,6 +3,7 @@
 
 #include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/client/traffic_job.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/kit/znode_facts.h"
@@ -185,6 +186,21 @@ bool namesClients(const ViewInput& in) {
 bool isRefusedWrite(const ServerView& server, Zxid zxid) {
     const LogCell* entry = entryAt(server.log, zxid);
     return entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
+}
+
+bool isOfBackgroundWrite(const ViewInput& in, const PacketView& packet) {
+    if (!in.cluster.traffic.isOn || !in.cluster.leader) return false;
+    const auto isFollowed = [&in](std::string_view path) {
+        return path == TrafficJob::kConfig || std::ranges::count(in.options.paths, path) > 0;
+    };
+    if (packet.type == MessageType::Request) {
+        const Event* call = callCarriedBy(in, packet);
+        return !call || (in.cluster.traffic.has(call->actor.client()) && !isFollowed(in.trace.text(call->text)));
+    }
+    const bool isOfWrite = packet.type == MessageType::Proposal || packet.type == MessageType::Ack ||
+                           packet.type == MessageType::Commit || packet.type == MessageType::Inform;
+    const LogCell* entry = isOfWrite ? entryAt(in.server(in.cluster.leader)->log, packet.zxid) : nullptr;
+    return entry && !isFollowed(entry->path);
 }
 
 bool isRefusal(const ViewInput& in, const PacketView& packet) {

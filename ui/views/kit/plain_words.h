@@ -26,6 +26,8 @@ QString shownPacketWords(const ViewInput& in, const PacketView& packet);
 bool isRefusal(const ViewInput& in, const PacketView& packet);
 /// A refused write takes a zxid too, but only its error is logged and committed.
 bool isRefusedWrite(const ServerView& server, Zxid zxid);
+/// Traffic has several writes under way at once. Only those to its configuration and to the user's znodes stand out.
+bool isOfBackgroundWrite(const ViewInput& in, const PacketView& packet);
 /// Several clients may have requests on their way, so each request says whose it is.
 bool namesClients(const ViewInput& in);
 /// The zxid, or else the path of the znode that the write changes. It is empty if there is none.

@@ -339,7 +339,11 @@ void HomePage::playTraffic() {
     openSandbox();
     m_shell.mode.set(&WindowState::chosenView, {});
     m_shell.mode.set(&WindowState::heldView, {});
-    if (!isOn) m_shell.bench.client.execute(SetTraffic{true});
+    if (!isOn) {
+        m_shell.bench.client.execute(SetTraffic{true});
+        // The clients first open their sessions and create their znodes, which is not what this button promises.
+        m_shell.bench.client.runAtOnce(std::get<Statement>(parseLine("run 4s", m_shell.bench.client.scenario())));
+    }
     m_shell.bench.client.play();
 }
 
