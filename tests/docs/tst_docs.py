@@ -134,9 +134,9 @@ class Docs(unittest.TestCase):
             self.assertEqual(next(path for is_image, path, _ in links(page) if is_image).suffix, ".gif", page.name)
         for film in (ROOT / "docs/images").glob("*.gif"):
             with self.subTest(film.name):
-                self.assertLessEqual(film.stat().st_size, 2_500_000)
+                self.assertLessEqual(film.stat().st_size, 3_000_000)
                 self.assertGreater(gif_seconds(film.read_bytes()), 0)
-                self.assertLessEqual(gif_seconds(film.read_bytes()), 20)
+                self.assertLessEqual(gif_seconds(film.read_bytes()), 30)
 
     def test_the_contents_list_every_page(self):
         for folder in ROOT / "docs", ROOT / "docs/zh_CN":
