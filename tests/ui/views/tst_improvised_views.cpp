@@ -225,6 +225,9 @@ private slots:
         const std::string write = "C1 set /a \"2\"\nrun until quiet\n";
         QVERIFY(textOf(tree(m_watched + write + write)).contains("spent watch: C2"));
         QVERIFY(!textOf(tree(m_watched + write + m_watched)).contains("spent"));
+        const ServerId ofC2 = after(m_watched).cluster.clients.at(1).server;
+        const std::string crash = "crash S" + std::to_string(ofC2.value) + "\n";
+        QVERIFY(!textOf(tree(m_watched + write + m_watched + crash)).contains("spent"));
         QVERIFY(!textOf(tree("C2 watch / recursive\nrun until quiet\n" + write)).contains("spent"));
         QVERIFY(!textOf(tree(m_watched + write + "say \"A question will follow.\"\n")).contains("spent"));
     }

@@ -40,6 +40,12 @@ WatchBand bandOfWatch(const ClusterView& cluster, const ServerView& server, cons
     return has(Kind::Recursive) ? WatchBand::Recursive : oneShot;
 }
 
+WatchBand bandSetBy(const Event& watchSet) {
+    const auto op = static_cast<OpCode>(fields::read<EventKind::WatchSet>(watchSet, 1));
+    if (op == OpCode::AddWatch) return WatchBand::Persistent;
+    return isGetChildren(op) ? WatchBand::Child : WatchBand::Data;
+}
+
 Tone watchBandTone(const Canvas& canvas, WatchBand band) {
     if (band == WatchBand::Spent)
         return {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), canvas.color(Ink::TextSoft), {}, true};
@@ -104,6 +110,8 @@ SpentWatches spentWatchesOf(const ViewInput& in) {
         const Event& e = in.trace.at(id);
         isLesson = isLesson || e.kind == EventKind::Say || e.kind == EventKind::Ask;
         if (e.kind == EventKind::Ask && id + 1 < in.trace.size()) answered = id;
+        // A watch that was set again is not spent, even if its server has crashed since and no table holds it.
+        if (e.kind == EventKind::WatchSet) fired.erase({in.trace.text(e.text), e.peer.client(), bandSetBy(e)});
         if (e.kind != EventKind::WatchFired || e.rule == RuleId::PersistentWatchTriggered) continue;
         const bool isOfChildren = fields::Watch{e}.type() == WatchEventType::NodeChildrenChanged;
         fired[{in.trace.text(e.text), e.peer.client(), isOfChildren ? WatchBand::Child : WatchBand::Data}] = &e;
