@@ -6,6 +6,7 @@
 #include "engine/runtime/host/batch.h"
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/verdicts/clauses.h"
+#include "engine/simulator/world/command_traits.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/topic_words.h"
 #include "ui/words/text/engine_text.h"
@@ -67,6 +68,16 @@ QString withUntoldHealing(const QString& caption, const Event& said, const StepS
     return paragraphText({Narrator(trace).sentence(*action, Voice::Headline), caption});
 }
 
+/// A lesson's caption describes a state, and may no longer hold after a fault or a repair.
+bool isOutdated(const Event& said, const Trace& trace, const Progress& progress) {
+    const auto isFaultOrRepair = [&](const Event& e) {
+        const Command* command = trace.command(e);
+        return command && traitsOf(*command, progress.branch.script->scenario).isFaultOrRepair();
+    };
+    return said.kind == EventKind::Say &&
+           trace.newest({{EventKind::Command}, {}, trace.size(), said.id}, isFaultOrRepair);
+}
+
 QString observedCaption(const Trace& trace, StepSize size) {
     const Event* step = real::lastStepOf(trace, size);
     return step ? timeText(step->time, trace) + QStringLiteral("  ") + narrate(*step, trace) : QString();
@@ -118,6 +129,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());
     if (n.question) said = n.question;
     const bool isOfHistory = trace.beginning().hides(std::max(step.event, step.verdict));
+    if (said && progress.keepsCaption && isOutdated(*said, trace, progress)) return {};
     if (said && (progress.keepsCaption || isOfHistory)) return narrator.sentence(*said, Voice::Log);
     const bool isNews = !said || std::max(step.event, step.verdict) > said->id;
     // The lesson has summed up the steps since the last one, so only a verdict is as new as the picture.

@@ -43,7 +43,7 @@ class TestCaptionTimes : public FilmFixture {
     /// A caption may come on and go off anywhere within a frame.
     static QString firstTooShort(const Showing& showing) {
         for (const Caption& one : showing.captions)
-            if (one.ms + kFrameMs < readingTimeMs(one.text))
+            if (!one.text.isEmpty() && one.ms + kFrameMs < readingTimeMs(one.text))
                 return QStringLiteral("'%1' stays for %2 ms").arg(one.text).arg(one.ms);
         return {};
     }
@@ -173,6 +173,24 @@ private slots:
         m_window->client().pause();
         film(5000, [] {});
         QCOMPARE(captionOfClass(), "S1 forwarded the request to the leader, S5.");
+    }
+
+    void aLessonsCaptionDoesNotOutlastARepair() {
+        open(
+            "servers 3\nstart all\nrun 1s\nC1 connect S3\nrun 1s\ncut S1-S3\nsay \"S1 is cut off.\"\nheal all\n"
+            "C1 create /a\nrun until quiet\nask \"Is it there?\"\noption \"Yes\" holds znode /a on S3\n"
+            "option \"No\" holds otherwise\nrun 1s\nreveal \"It is.\"\n");
+        m_window->client().nextBeat();
+        film(5000, [] {});
+        QCOMPARE(captionOfClass(), "S1 is cut off.");
+        m_window->client().play();
+        int framesOfWrite = 0;
+        film(60'000, [&] {
+            if (!std::ranges::any_of(picture().things, isMessageThing)) return;
+            ++framesOfWrite;
+            QVERIFY(captionOfClass() != "S1 is cut off.");
+        });
+        QVERIFY(framesOfWrite > 0);
     }
 
     void aKeyThatSkipsTheLastMotionDoesNotPassItsCaption() {
