@@ -63,6 +63,20 @@ bool isPartOfServerCard(const ShapeGroup& thing) {
     return thing.target.server && (kind == HitKind::Server || kind == HitKind::Power || isLine);
 }
 
+/// The things that would sweep across a whole line of others, as the client that leaves the head of a queue would.
+QStringList keysAgainstTheStream(const QHash<QString, const ShapeGroup*>& movedFrom, const Still& to) {
+    const double far = 8 * to.em();
+    QStringList rightward;
+    bool hasStream = false;
+    for (auto moved = movedFrom.begin(); moved != movedFrom.end(); ++moved) {
+        const QPointF way = to.find(moved.key())->extent().topLeft() - moved.value()->extent().topLeft();
+        if (std::abs(way.y()) > far) continue;
+        if (way.x() > far) rightward << moved.key();
+        hasStream = hasStream || way.x() < -far;
+    }
+    return hasStream ? rightward : QStringList();
+}
+
 }  // namespace
 
 Changes::Changes(std::span<const Still> stills, const Trace& trace, const Journeys& journeys,
@@ -95,6 +109,10 @@ void Changes::addChange(Change change, const QSet<QString>& continued, const QSe
         const bool isOfLog = thing->target.kind == HitKind::LogCell || thing->target.kind == HitKind::Snapshot;
         const bool arrives = hasOwnRoute(*thing) && (!isOfLog || fedServers.contains(thing->target.server.value));
         (arrives ? change.arriving : change.appearing).insert(thing->key);
+    }
+    for (const QString& key : keysAgainstTheStream(change.movedFrom, change.still)) {
+        change.movedFrom.remove(key);
+        change.appearing.insert(key);
     }
     for (const ShapeGroup* thing : before.things)
         if (!thing->key.isEmpty() && !change.still.find(thing->key) && !continued.contains(thing->key))

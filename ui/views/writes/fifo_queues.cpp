@@ -74,14 +74,14 @@ void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& room, c
 
 /// In the room that the messages have left, of the queue or else of the way back.
 void drawQueueRemark(Canvas& canvas, const QueueRow& free, const std::pair<QString, QString>& remark) {
-    const Type warning{TextSize::Small, FontRole::Strong, Qt::AlignRight, canvas.color(Ink::DownText)};
+    const Type warning{TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)};
     for (const QString& words : {remark.first, remark.second}) {
         if (words.isEmpty() || canvas.text(free.pipe.adjusted(0.3, 0, -0.3, 0), {words, {}}, warning) > 0) return;
         const double width = canvas.widthOf(words, warning) + 0.6;
         if (width > free.back.width()) continue;
         const QRectF label(free.back.topLeft(), QSizeF(width, free.back.height()));
         canvas.box(label, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, 0);
-        canvas.text(label.adjusted(0, 0, -0.3, 0), {words}, warning);
+        canvas.text(label.adjusted(0.3, 0, 0, 0), {words}, warning);
         return;
     }
 }
