@@ -26516,10 +26516,6 @@ Screenshots: %1, saved in %2</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>Your edit was applied.</source>
-        <translation>你的修改已生效。</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>习题</translation>
     </message>
@@ -26546,6 +26542,50 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Click Play or Next to see what happens.</source>
         <translation>单击“播放”或“下一步”，看看会发生什么。</translation>
+    </message>
+    <message>
+        <source>Edit your lecture</source>
+        <translation>编辑你的讲课内容</translation>
+    </message>
+    <message>
+        <source>Reword this question…</source>
+        <translation>修改这个问题…</translation>
+    </message>
+    <message>
+        <source>Remove this question</source>
+        <translation>删除这个问题</translation>
+    </message>
+    <message>
+        <source>Move this example up</source>
+        <translation>上移这个例子</translation>
+    </message>
+    <message>
+        <source>Move this example down</source>
+        <translation>下移这个例子</translation>
+    </message>
+    <message>
+        <source>Delete this example</source>
+        <translation>删除这个例子</translation>
+    </message>
+    <message>
+        <source>Step back, even at a question</source>
+        <translation>后退一步，在题目处也只退一步</translation>
+    </message>
+    <message>
+        <source>Dismiss the question</source>
+        <translation>收起问题</translation>
+    </message>
+    <message>
+        <source>What you do next is no longer part of its answer</source>
+        <translation>之后的操作不再算作这个问题的答案</translation>
+    </message>
+    <message>
+        <source>Open this example&apos;s table…</source>
+        <translation>打开这个例子的表格…</translation>
+    </message>
+    <message>
+        <source>Starts another ensemble from the same numbers</source>
+        <translation>用同样的数字再建一个集群</translation>
     </message>
 </context>
 <context>
@@ -39477,10 +39517,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>学习指南</translation>
     </message>
     <message>
-        <source>Check your notes and interview answers against a simulation</source>
-        <translation>用模拟检验你的笔记和面试题答案</translation>
-    </message>
-    <message>
         <source>ZooKeeper is a service that helps programs agree, even when computers crash.</source>
         <translation>ZooKeeper 是一种帮程序达成一致的服务，即使有计算机崩溃也不怕。</translation>
     </message>
@@ -39543,6 +39579,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Skills mastered (3 in a row): %1 of %2</source>
         <translation>已掌握技能（连对 3 题）：%1 / %2</translation>
+    </message>
+    <message>
+        <source>Check your notes and interview answers against a simulation</source>
+        <translation>用模拟检验你的笔记和面试题答案</translation>
     </message>
 </context>
 <context>
@@ -39637,6 +39677,25 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>zab::LectureList</name>
+    <message>
+        <source>Edit, move, or delete</source>
+        <translation>修改、移动或删除</translation>
+    </message>
+    <message>
+        <source>Your questions</source>
+        <translation>你的问题</translation>
+    </message>
+    <message>
+        <source>Example %1</source>
+        <translation>例 %1</translation>
+    </message>
+    <message>
+        <source>The example was deleted.</source>
+        <translation>已删除这个例子。</translation>
     </message>
 </context>
 <context>
@@ -40999,6 +41058,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>This document contains your questions. Click Next to go through them.</source>
         <translation>这个文档中有你自己的问题。用“下一步”可以逐个讲下去。</translation>
+    </message>
+    <message>
+        <source>That was the last question.</source>
+        <translation>这是最后一个问题。</translation>
     </message>
 </context>
 <context>

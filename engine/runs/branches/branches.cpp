@@ -343,6 +343,7 @@ std::vector<BranchInfo> Branches::infos() const {
         info.tells = branch.run->player.tells() && !isOutOfPlace;
         if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
     }
+    if (!m_order.empty()) std::ranges::sort(all, {}, [this](const BranchInfo& one) { return orderOf(one.id); });
     return all;
 }
 

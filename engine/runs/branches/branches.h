@@ -80,6 +80,13 @@ public:
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
 
+    // The examples of a lecture (branches_ensembles.cpp). Each is a branch without a parent, with all of its own.
+    /// The lesson and the shown ensemble stay. Any other is put aside until another document is loaded.
+    void removeEnsemble(int id);
+    void restoreEnsemble(int id);
+    /// The two change places in infos(), and so in the saved document. All ids stay.
+    void swapEnsembles(int one, int other);
+
     // Undo and Redo (branches_undo.cpp).
     /// Undo will return to this moment, even if time passes before the action's first command.
     void beginAction();
@@ -166,6 +173,8 @@ private:
         std::optional<BranchInfo> pinned = {};  ///< This copy keeps the notes and edits of the undone action.
     };
     void noteCommand(const LoggedCommand& logged);
+    int rootOf(int id) const;
+    int orderOf(int id) const;
     // The starts that wait after a starting state (branches_starting_state.cpp).
     /// Does nothing unless the run ends at its starting state.
     static void planStartsAgain(PlayedRun& run);
@@ -217,6 +226,8 @@ private:
     SharedPast sharedPast(int a, int b) const;
 
     std::map<int, Branch> m_all;
+    std::map<int, std::map<int, Branch>> m_removed;  ///< by the root of each ensemble
+    std::map<int, int> m_order;                      ///< A branch that was never moved is ordered by its id.
     int m_shownId = BranchInfo::kLesson, m_besideId = BranchInfo::kNone;
     PlayedRun* m_shown = nullptr;  ///< asked for at every input
     std::optional<LockStep> m_both;

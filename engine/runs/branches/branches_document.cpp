@@ -85,6 +85,8 @@ std::vector<Bookmark> Branches::retireLesson(const Script& next) {
 void Branches::load(const Document& document) {
     endComparison();
     m_all.clear();
+    m_removed.clear();
+    m_order.clear();
     m_loaded.clear();
     open(*document.futures.front().info.script, document.futures.front().text);
     if (document.isScript) return;

@@ -42,7 +42,7 @@ Bookmark bookmarkWith(RunPlace place, const BookmarkTexts& texts) {
 }
 
 bool hasOwnQuestions(const BranchInfo& branch) {
-    return std::ranges::any_of(branch.bookmarks, [](const Bookmark& one) { return !textsOf(one).question.empty(); }) ||
+    return std::ranges::any_of(branch.bookmarks, [](const Bookmark& one) { return textsOf(one).asks(); }) ||
            std::ranges::any_of(branch.choices, [](const ResultChoice& one) { return !one.title.empty(); });
 }
 

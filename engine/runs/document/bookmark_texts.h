@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// A bookmark with this question ends the one before it, and asks nothing.
+inline constexpr const char* kNoQuestion = "(none)";
+
 struct BookmarkTexts {
     /// This is absent if the bookmark is there only for its question. It then begins no experiment, so that a question
     /// never changes the number of a result.
@@ -13,6 +16,7 @@ struct BookmarkTexts {
     std::string question = {};
 
     bool isEmpty() const { return !note && question.empty(); }
+    bool asks() const { return !question.empty() && question != kNoQuestion; }
 };
 
 BookmarkTexts textsOf(const Bookmark& bookmark);

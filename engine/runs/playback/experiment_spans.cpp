@@ -57,7 +57,8 @@ std::vector<const BranchInfo*> runsOfSandbox(const std::vector<BranchInfo>& all,
     byRoot[roots[shown.id]] = &shown;
     std::vector<const BranchInfo*> runs;
     runs.reserve(byRoot.size());
-    for (const auto& [root, branch] : byRoot) runs.push_back(branch);
+    for (const BranchInfo& root : all)
+        if (const auto run = byRoot.find(root.id); run != byRoot.end()) runs.push_back(run->second);
     return runs;
 }
 

@@ -30,7 +30,7 @@ std::vector<SpanAction> actionsIn(const ExperimentSpan& span, const Trace& trace
 EventId openingOf(const ExperimentSpan& span, const Trace& trace);
 
 /// New experiment begins a tree of branches of its own. This gives one branch of each such tree that has actions,
-/// oldest first: `shown` for its own tree, and the longest for each other one. `all` has parents before their branches.
+/// in the order of `all`: `shown` for its own tree, and the longest for each other one. `all` has parents first.
 std::vector<const BranchInfo*> runsOfSandbox(const std::vector<BranchInfo>& all, const BranchInfo& shown);
 
 }  // namespace zab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/playback/next_stop.h"
 
+#include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/keyframes.h"
 #include "engine/runs/playback/told_step.h"
 #include "engine/simulator/lab/step_tracker.h"
@@ -123,6 +124,26 @@ Way wayToResult(const PlayedRun& run) {
         if (hasResultOfLastAction(trace) || !isRoutine) way = {std::max(1, stops), ahead.lab.step()};
     }
     return way;
+}
+
+std::int64_t stepThatTells(const ResultAim& aim, const PlayedRun& run) {
+    PlayedRun ahead(run);
+    const Lab& lab = ahead.lab;
+    const Trace& trace = lab.trace();
+    const auto isOver = [&] {
+        if (lab.step() < aim.step) return false;
+        const std::size_t next = trace.actionsBefore(trace.size());
+        const bool isAtAction = next < trace.actions().end() && trace.actions()[next].step == lab.step();
+        if (lab.steps() && lab.steps()->holdsVerdict()) return isAtAction;
+        const Verdict* newest = trace.lastVerdict(trace.size());
+        const bool hasResult = aim.isKnown || (newest && isStop(*newest) && newest->step >= aim.step);
+        const bool hasScriptAhead = !ahead.player.atEnd() || ahead.player.isReplaying();
+        return hasResult || (!hasScriptAhead && !lab.awaitsVerdict());
+    };
+    for (int units = 0; units < kMostUnitsOfWay && lab.step() < aim.latestStep && !isOver(); ++units)
+        if (const Unit unit = ahead.player.next(); !continuesScript(unit) && unit != Unit::Say && unit != Unit::Ended)
+            break;
+    return aim.isKnown ? std::max(aim.step, lab.step()) : lab.step();
 }
 
 }  // namespace zab

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/runs/document/branch_info.h"
+#include "engine/runs/playback/result_aim.h"
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/step_subject.h"
 
@@ -31,5 +32,7 @@ struct Way {
 Way wayToCaption(const PlayedRun& run);
 /// The way to the result of the user's last action. Without a result, it ends where nothing more happens.
 Way wayToResult(const PlayedRun& run);
+/// Returns the step at which the caption tells that result. One that is known during an election waits for the votes.
+std::int64_t stepThatTells(const ResultAim& aim, const PlayedRun& run);
 
 }  // namespace zab

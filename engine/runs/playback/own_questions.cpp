@@ -18,13 +18,15 @@ bool onlySetsUp(const KeptResult& result) {
     return isForecast(first) || isAboutSetting(first.id);
 }
 
+bool isChosenAnswer(const KeptResult& result) { return result.choice.hasOwnAnswer() || !result.choice.topic.empty(); }
+
 class OwnQuestionReader {
 public:
-    OwnQuestionReader(const Trace& trace, std::int64_t fromStep, const BranchInfo& branch)
-        : m_trace(trace), m_spans(resultsOf(trace, fromStep, branch)) {
+    OwnQuestionReader(const std::vector<ResultSpan>& spans, const Trace& trace, const BranchInfo& branch)
+        : m_trace(trace), m_spans(spans) {
         for (const Bookmark& mark : branch.bookmarks)
-            if (const std::string text = textsOf(mark).question; !text.empty())
-                m_questions.push_back({shownOwnText(text), mark.at});
+            if (const BookmarkTexts texts = textsOf(mark); !texts.question.empty())
+                m_questions.push_back({texts.asks() ? shownOwnText(texts.question) : std::string(), mark.at});
         for (std::size_t span = 0; span < m_spans.size(); ++span)
             for (const KeptResult& result : m_spans[span].results)
                 if (result.verdict) m_results.push_back({&result, span});
@@ -36,9 +38,8 @@ public:
         for (std::size_t i = 0; i < m_questions.size(); ++i) {
             OwnQuestion& question = m_questions[i];
             if (i + 1 < m_questions.size()) question.end = m_questions[i + 1].start.step;
-            if (!question.answer) question.answer = answerOf(question);
-            if (question.answer) question.lastShown = placeOfActionAfter(question.answer->event).step;
-            else question.answer = lastResultOf(question);
+            question.results = stopsOf(question);
+            if (question.results.empty()) addFirstElection(question);
         }
         return std::move(m_questions);
     }
@@ -74,16 +75,14 @@ private:
         const std::size_t span = firstSpanOf(titled, isFirstQuestion);
         auto first =
             static_cast<std::size_t>(std::ranges::lower_bound(m_results, span, {}, &Result::span) - m_results.begin());
-        OwnQuestion question{.text = shownOwnText(titled.kept->choice.title),
-                             .start = {},
-                             .answer = titled.kept->verdict,
-                             .isTitle = true};
+        OwnQuestion question{
+            .text = shownOwnText(titled.kept->choice.title), .start = {}, .titled = placeOf(*titled.kept->verdict)};
         if (!isFirstQuestion) {
             // The question before this one keeps at least one result. If it has no other, the title rewords it.
             OwnQuestion& previous = *(next - 1);
             const auto hasResultBefore = [&](std::size_t i) {
                 return i > 0 && m_results[i - 1].step() > previous.start.step &&
-                       (!previous.answer || m_results[i - 1].step() >= previous.answer->step);
+                       (!previous.titled || m_results[i - 1].step() >= previous.titled->step);
             };
             if (!hasResultBefore(first)) first = index;
             if (!hasResultBefore(first)) {
@@ -102,49 +101,69 @@ private:
         m_questions.insert(next, std::move(question));
     }
 
-    /// The answer is the result that the lecturer has chosen. Otherwise, it is the last one that is not routine, within
-    /// the first experiment that has such a result.
-    std::shared_ptr<const Verdict> answerOf(const OwnQuestion& question) const {
-        const Result *chosen = nullptr, *notable = nullptr;
-        for (const Result& result : m_results) {
-            if (!question.owns(result.step())) continue;
+    /// Returns the step of the question's first fault, or 0 if it has none.
+    std::int64_t firstFaultOf(const OwnQuestion& question) const {
+        const auto& actions = m_trace.actions();
+        std::size_t i = actions.partitionPoint([&](const ActionMark& one) { return one.step < question.start.step; });
+        for (; i < actions.end() && actions[i].step < question.end; ++i)
+            if (actions[i].role == CommandRole::Fault) return actions[i].step;
+        return 0;
+    }
+
+    /// A routine result prepares a notable one that follows it, and a place in a line prepares the first fault.
+    /// A setting or a new client prepares whatever follows.
+    std::vector<OwnQuestion::Result> stopsOf(const OwnQuestion& question) const {
+        const std::span owned(std::ranges::upper_bound(m_results, question.start.step, {}, &Result::step),
+                              std::ranges::upper_bound(m_results, question.end, {}, &Result::step));
+        const std::int64_t firstFault = firstFaultOf(question);
+        const auto isNotable = [firstFault](const KeptResult& kept) {
+            using enum ClauseId;
+            constexpr std::array kInLine{Holds, WaitsBehind, Waits, TakesPart};
+            const bool linesUp = std::ranges::count(kInLine, usualWordingOf(kept.verdict->clauses.front().id)) > 0;
+            if (kept.hasOwnWork()) return true;
+            return !kept.verdict->isRoutine && !onlySetsUp(kept) && !(linesUp && kept.verdict->step <= firstFault);
+        };
+        std::int64_t lastNotable = 0, preparedAt = 0;
+        for (const Result& result : owned)
+            if (isNotable(*result.kept)) lastNotable = result.step();
+        std::vector<OwnQuestion::Result> stops;
+        for (const Result& result : owned) {
             const KeptResult& kept = *result.kept;
-            if (kept.choice.hasOwnAnswer() || !kept.choice.topic.empty()) chosen = &result;
-            const bool isOfSameExperiment =
-                !notable || m_spans[notable->span].experiment == m_spans[result.span].experiment;
-            if (isOfSameExperiment && !kept.verdict->isRoutine && !onlySetsUp(kept)) notable = &result;
+            const bool setsUp = onlySetsUp(kept) || kept.verdict->clauses.front().id == ClauseId::Connected;
+            const bool prepares = result.step() < lastNotable || (setsUp && &result != &owned.back());
+            const bool isChosen = question.titled ? question.titled->step == result.step() : isChosenAnswer(kept);
+            if (prepares && !isNotable(kept)) preparedAt = result.step();
+            else stops.push_back({kept.verdict, preparedAt, isChosen});
         }
-        const Result* answer = chosen ? chosen : notable;
-        return answer ? answer->kept->verdict : nullptr;
+        return stops;
     }
 
     /// The first election is no experiment, so only the trace has its verdict.
-    std::shared_ptr<const Verdict> lastResultOf(const OwnQuestion& question) const {
-        for (auto result = m_results.rbegin(); result != m_results.rend(); ++result)
-            if (question.owns(result->step())) return result->kept->verdict;
+    void addFirstElection(OwnQuestion& question) const {
         const auto& verdicts = m_trace.verdicts();
         const std::size_t end = verdicts.partitionPoint([&](const auto& one) { return one->step <= question.end; });
-        if (end == verdicts.first()) return nullptr;
+        if (end == verdicts.first()) return;
         const std::shared_ptr<const Verdict>& last = verdicts[end - 1];
-        return question.owns(last->step) && isStop(*last) ? last : nullptr;
+        if (question.owns(last->step) && isStop(*last)) question.results.push_back({last});
     }
 
     const Trace& m_trace;
-    std::vector<ResultSpan> m_spans;
+    const std::vector<ResultSpan>& m_spans;
     std::vector<Result> m_results;
     std::vector<OwnQuestion> m_questions;
 };
 
-int ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
-    const auto parent = std::ranges::find(all, branch.parent, &BranchInfo::id);
-    return parent == all.end() ? branch.id : ensembleOf(*parent, all);
-}
-
 }  // namespace
 
-std::vector<OwnQuestion> ownQuestionsOf(const Trace& trace, std::int64_t fromStep, const BranchInfo& branch) {
+bool OwnQuestion::isAnsweredBy(const Verdict& verdict) const {
+    const auto found = std::ranges::find(results, verdict.event, [](const Result& one) { return one.verdict->event; });
+    return found != results.end() && (found->isChosen || std::ranges::none_of(results, &Result::isChosen));
+}
+
+std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, const Trace& trace,
+                                        const BranchInfo& branch) {
     if (!hasOwnQuestions(branch)) return {};
-    return OwnQuestionReader(trace, fromStep, branch).read();
+    return OwnQuestionReader(spans, trace, branch).read();
 }
 
 bool isForecast(const Clause& clause) {
@@ -153,29 +172,27 @@ bool isForecast(const Clause& clause) {
     return std::ranges::count(kIds, clause.id) > 0;
 }
 
-QuestionOutline questionOutlineOf(const BranchInfo& branch) {
-    QuestionOutline outline;
-    std::int64_t firstStep = INT64_MAX;
-    const auto add = [&](const std::string& text, std::int64_t step, std::int64_t stepBeforeAnswer) {
-        if (text.empty()) return;
-        ++outline.count;
-        if (step >= firstStep) return;
-        firstStep = step;
-        outline.first = shownOwnText(text);
-        outline.stepBeforeAnswers = stepBeforeAnswer;
-    };
-    const std::int64_t firstAction = branch.deeds.empty() ? 0 : branch.deeds.front().step;
+std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch) {
+    std::vector<StoredQuestion> questions;
+    for (const Bookmark& mark : branch.bookmarks)
+        if (const BookmarkTexts texts = textsOf(mark); texts.asks())
+            questions.push_back({shownOwnText(texts.question), mark.at});
     for (const ResultChoice& choice : branch.choices)
-        add(choice.title, choice.at.step, firstAction < choice.at.step ? firstAction : 0);
-    for (const Bookmark& mark : branch.bookmarks) add(textsOf(mark).question, mark.at.step, mark.at.step);
-    return outline;
+        if (!choice.title.empty()) questions.push_back({shownOwnText(choice.title), choice.at, true});
+    std::ranges::stable_sort(questions, {}, &StoredQuestion::step);
+    return questions;
+}
+
+const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
+    const auto parent = std::ranges::find(all, branch.parent, &BranchInfo::id);
+    return parent == all.end() ? branch : ensembleOf(*parent, all);
 }
 
 const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
     const BranchInfo* best = &branch;
     for (const BranchInfo& other : all) {
-        const bool hasMore = questionOutlineOf(other).count > questionOutlineOf(*best).count;
-        if (hasMore && ensembleOf(other, all) == ensembleOf(branch, all)) best = &other;
+        const bool isOfSameEnsemble = ensembleOf(other, all).id == ensembleOf(branch, all).id;
+        if (isOfSameEnsemble && storedQuestionsOf(other).size() > storedQuestionsOf(*best).size()) best = &other;
     }
     return *best;
 }
@@ -184,19 +201,19 @@ std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all,
     std::vector<const BranchInfo*> runs = runsOfSandbox(all, shown);
     if (std::ranges::none_of(all, hasOwnQuestions)) return runs;
     const auto worthOf = [](const BranchInfo& run) {
-        return std::tuple(questionOutlineOf(run).count, !run.deeds.empty(), run.end);
+        return std::tuple(storedQuestionsOf(run).size(), !run.deeds.empty(), run.end);
     };
     std::map<int, const BranchInfo*> byEnsemble;
-    for (const BranchInfo* run : runs) byEnsemble[ensembleOf(*run, all)] = run;
+    for (const BranchInfo* run : runs) byEnsemble[ensembleOf(*run, all).id] = run;
     for (const BranchInfo& branch : all) {
-        const int ensemble = ensembleOf(branch, all);
-        const auto root = std::ranges::find(all, ensemble, &BranchInfo::id);
-        if (!hasOwnQuestions(branch) || ensemble == BranchInfo::kLesson || root->wasLesson) continue;
-        const BranchInfo*& best = byEnsemble[ensemble];
+        const BranchInfo& root = ensembleOf(branch, all);
+        if (!hasOwnQuestions(branch) || root.id == BranchInfo::kLesson || root.wasLesson) continue;
+        const BranchInfo*& best = byEnsemble[root.id];
         if (!best || (best != &shown && worthOf(*best) < worthOf(branch))) best = &branch;
     }
     runs.clear();
-    for (const auto& [ensemble, run] : byEnsemble) runs.push_back(run);
+    for (const BranchInfo& root : all)
+        if (const auto run = byEnsemble.find(root.id); run != byEnsemble.end()) runs.push_back(run->second);
     return runs;
 }
 

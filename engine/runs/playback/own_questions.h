@@ -9,30 +9,47 @@
 namespace zab {
 
 struct OwnQuestion {
-    std::string text;
-    RunPlace start;                              ///< The class reads the question here, before its first action.
-    std::int64_t end = INT64_MAX;                ///< The next question starts at this step.
-    std::shared_ptr<const Verdict> answer = {};  ///< This is null until the question has a result.
-    std::int64_t lastShown = INT64_MAX;          ///< The next action after the answer follows this step.
+    /// A result that the class stops at. Those that only prepare it are left out.
+    struct Result {
+        std::shared_ptr<const Verdict> verdict;
+        std::int64_t preparedAt = 0;  ///< What happens before this step is preparation.
+        bool isChosen = false;        ///< The lecturer has given it a title, an answer or a topic.
+    };
+
+    std::string text;              ///< This is empty where the lecturer has dismissed the question before it.
+    RunPlace start;                ///< The class reads the question here, before its first action.
+    std::int64_t end = INT64_MAX;  ///< The next question starts at this step.
+    std::vector<Result> results = {};
     EventId follows = kNoEvent;  ///< The question starts at this verdict, because no action comes before its answer.
-    bool isTitle = false;        ///< The text is stored as the title of the answer.
+    std::optional<RunPlace> titled = {};  ///< The text is stored as the title of the result here.
 
     bool owns(std::int64_t step) const { return start.step < step && step <= end; }
+    /// The chosen results answer the question. Until one is chosen, all results do.
+    bool isAnsweredBy(const Verdict& verdict) const;
 };
 
-/// Returns the questions in the order of the run, including those that lie ahead. `fromStep` is as for resultsOf().
-std::vector<OwnQuestion> ownQuestionsOf(const Trace& trace, std::int64_t fromStep, const BranchInfo& branch);
+/// Returns the questions in the order of the run, including those that lie ahead. `spans` is from resultsOf().
+std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, const Trace& trace,
+                                        const BranchInfo& branch);
 
 /// Whether the clause predicts how long writes will take, which the class can guess until a write shows it.
 bool isForecast(const Clause& clause);
 
-/// What can be known of a branch's questions without its trace.
-struct QuestionOutline {
-    int count = 0;           ///< A question that has a bookmark and a title counts twice.
-    std::string first = {};  ///< This is the text of the first question.
-    std::int64_t stepBeforeAnswers = 0;
+/// What can be known of a question without the trace of its branch.
+struct StoredQuestion {
+    std::string text;
+    RunPlace at;  ///< This is the place of its bookmark, or of the result whose title it is.
+    bool isTitle = false;
+
+    /// The question has started by this step, and the next one has not.
+    std::int64_t step() const { return isTitle ? at.step - 1 : at.step; }
+    bool operator==(const StoredQuestion&) const = default;
 };
-QuestionOutline questionOutlineOf(const BranchInfo& branch);
+/// Returns them in the order of the run. A question that has a bookmark and a title is there twice.
+std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch);
+
+/// Returns the branch at the root of the tree that `branch` belongs to.
+const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);
 
 /// Returns the branch of the same ensemble that has the most questions. A tie goes to `branch` itself.
 const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);

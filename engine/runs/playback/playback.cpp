@@ -2,6 +2,7 @@
 #include "engine/runs/playback/playback.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/run_place.h"
 #include "engine/runs/playback/own_questions.h"
 #include "engine/runs/playback/result_spans.h"
@@ -56,7 +57,9 @@ void stopAtOwnQuestion(const Branches& branches, std::int64_t from) {
     PlayedRun& run = branches.shown();
     const std::vector<BranchInfo> all = branches.infos();
     const BranchInfo& shown = *std::ranges::find(all, branches.shownId(), &BranchInfo::id);
-    std::vector<OwnQuestion> questions = ownQuestionsOf(run.lab.trace(), branches.start().step, shown);
+    if (!hasOwnQuestions(shown)) return;
+    const Trace& trace = run.lab.trace();
+    std::vector<OwnQuestion> questions = ownQuestionsOf(resultsOf(trace, branches.start().step, shown), trace, shown);
     const std::int64_t to = run.lab.step();
     if (to < from) std::ranges::reverse(questions);
     const auto passed = std::ranges::find_if(questions, [from, to](const OwnQuestion& one) {
@@ -263,6 +266,25 @@ void Playback::playToCaption() {
     else startMotion(way);
 }
 
+void Playback::playTo(const ResultAim& aim) {
+    const std::int64_t endStep = stepThatTells(aim, m_branches.shown());
+    if (endStep <= m_source->place().step) return stop(say::nothingIsPending);
+    start();
+    if (!playing()) return;
+    playing()->endStep = endStep;
+    playing()->preparedAt = aim.preparedAt;
+    m_movesUntilUs = 0;  // The key has been pressed, so the first step comes at once.
+}
+
+void Playback::seekResult(const ResultAim& aim) {
+    jump([&aim](PlayedRun& run) {
+        const auto reaches = [&run](std::int64_t step) {
+            return goToStep(run, step, run.player.interrupt()) && !run.player.interrupted();
+        };
+        return reaches(aim.step) && reaches(stepThatTells(aim, run)) ? Unit::Input : Unit::Interrupted;
+    });
+}
+
 void Playback::startMotion(const Way& way) {
     start();
     if (!playing()) return;
@@ -316,6 +338,8 @@ bool Playback::continuesAfter(Unit unit) {
             if (playing()->endStep > 0 ? m_source->place().step < playing()->endStep : !pausesAtVerdict()) return true;
             break;
         case Unit::Statement:
+            if (!playing() || playing()->endStep == 0 || m_source->place().step < playing()->endStep) return true;
+            break;
         case Unit::Waiting: return true;
         case Unit::Say:
             if (const ScriptPlayer& player = m_branches.shown().player;

@@ -91,6 +91,9 @@ public:
 
     // These need Capabilities::hasScript.
     void playUntil(const RunUntil& until, std::string line, const std::optional<Pacing>& pace);
+    /// Plays with captions, as Play does, but pauses only at that result.
+    void playTo(const ResultAim& aim);
+    void seekResult(const ResultAim& aim);
     void seekCaption(int number);
     void seekPlace(RunPlace place);
     void seekStage(ElectionStage stage);
@@ -121,8 +124,9 @@ private:
         double hurry = 0;               ///< the extra speed on a long way; 0 until there is a way
         bool flows = false;
         bool stopsAtCaption = false;
-        bool isOneMotion = false;  ///< It rests nowhere before the caption.
-        std::int64_t endStep = 0;  ///< A motion to a result ends here. It is 0 for any other play.
+        bool isOneMotion = false;     ///< It rests nowhere before the caption.
+        std::int64_t endStep = 0;     ///< A motion to a result ends here. It is 0 for any other play.
+        std::int64_t preparedAt = 0;  ///< See ResultAim.
         std::optional<Plan> plan = {};
     };
     struct HeldCaption {

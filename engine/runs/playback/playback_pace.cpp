@@ -38,7 +38,11 @@ double speedOfWait(const PlayedRun& run, SimTime gap, bool isOnWay) {
 }  // namespace
 
 double Playback::speed() const {
-    return m_pacing.speed() * (isPlaying() ? std::max(1.0, std::get<Playing>(m_state).hurry) : 1);
+    constexpr double kSpeedOfPreparation = 4;
+    const auto* play = std::get_if<Playing>(&m_state);
+    if (!play) return m_pacing.speed();
+    const bool prepares = m_source->place().step < play->preparedAt;
+    return m_pacing.speed() * std::max(prepares ? kSpeedOfPreparation : 1, play->hurry);
 }
 
 // What is left of a rest passes at the new speed.
@@ -109,7 +113,7 @@ std::int64_t Playback::unreadUsBefore(const Plan& plan) const {
 
 void Playback::showAction() {
     if (playing() && playing()->isOneMotion) pause();
-    if (playing()) playing()->readsUntilUs = 0;
+    if (playing()) playing()->readsUntilUs = playing()->endStep = playing()->preparedAt = 0;
     if (playing()) playing()->flows = false;
     m_movesUntilUs = m_clock() + atSpeed(longestMotionMs(0) * std::int64_t{1000}, speed());
     m_captions.front() = {newestStepOf(m_branches.shown()), endOfReadingUs(kShortestCaptionUs)};

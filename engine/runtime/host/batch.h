@@ -52,6 +52,7 @@ struct Progress {
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
     bool asks = false;          ///< it stands at a question
     bool actsLater = false;     ///< the run has an action after this point
+    bool awaitsVerdict = false; ///< See Lab::awaitsVerdict().
     bool asksLater = false;     ///< the lesson has a question after this point
     ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
     bool choosesView = false;   ///< it is the lesson's choice

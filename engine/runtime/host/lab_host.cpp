@@ -44,6 +44,8 @@ struct PlaybackRequests {
     void operator()(const ToViolation& r) const { playback.toViolation(r.wanted); }
     void operator()(const Play& r) const { playback.play(r.toText); }
     void operator()(const PlayToCaption&) const { playback.playToCaption(); }
+    void operator()(const PlayToResult& r) const { playback.playTo(r.aim); }
+    void operator()(const SeekToResult& r) const { playback.seekResult(r.aim); }
     void operator()(const BeginReading& r) const { playback.beginReading(r.step, r.readingMs, r.isAnimated); }
     void operator()(const Pause&) const { playback.pause(); }
     void operator()(const Cancel&) const { playback.cancel(); }
@@ -58,11 +60,12 @@ bool onlyBegins(const EngineRequest& request) { return isOneOf<OpenScript, OpenB
 /// Asked again, these go on toward the same place. In a comparison, LockStep keeps the rest of the move instead.
 bool canResume(const EngineRequest& request) {
     return onlyBegins(request) || isOneOf<OpenDocument, OpenMoment, Execute, RunStatement, Compare, Vary, ToParting, ToDifference>(request) ||
-           isOneOf<StepForwardBy, GoOn, PlayToCaption, NextBeat, ToViolation, PlayScript, SeekTo, SeekToEvent, SeekToTime, SeekToPlace, SeekToCaption>(request);
+           isOneOf<StepForwardBy, GoOn, PlayToCaption, NextBeat, ToViolation, PlayScript, SeekTo, SeekToEvent, SeekToTime, SeekToPlace, SeekToCaption, SeekToResult>(request);
 }
 
 // What was played and then rewound lies ahead just as the rest of the script does.
 void noteWhatLiesAhead(const ScriptPlayer& player, const Lab& lab, Progress& p) {
+    p.awaitsVerdict = lab.awaitsVerdict();
     const auto note = [&p](const Command& command) {
         const Say* text = std::get_if<Say>(&command);
         p.actsLater = p.actsLater || !text;
@@ -132,7 +135,7 @@ bool LabHost::handle(const EngineRequest& request, std::uint64_t number, QDeadli
     m_loads = false;
     if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
     serveClients();
-    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, SetChoice, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
+    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, SetChoice, MarkHere, OpenDocument, KeepJournal, RemoveEnsemble, RestoreEnsemble, SwapEnsembles>(request)) m_journal.writeNow();   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();

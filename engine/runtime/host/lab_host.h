@@ -62,6 +62,9 @@ private:
     void enterAction(std::uint64_t action);
     void carryOutRequest(const KeepBranch& r);
     void carryOutRequest(const PruneBranch& r);
+    void carryOutRequest(const RemoveEnsemble& r);
+    void carryOutRequest(const RestoreEnsemble& r);
+    void carryOutRequest(const SwapEnsembles& r);
     void carryOutRequest(const Compare& r);
     void carryOutRequest(const Vary& r);
     void carryOutRequest(const SwapShown& r);

@@ -35,6 +35,12 @@ void LabHost::carryOutRequest(const KeepBranch& r) {
 
 void LabHost::carryOutRequest(const PruneBranch& r) { m_branches.prune(r.id); }
 
+void LabHost::carryOutRequest(const RemoveEnsemble& r) { m_branches.removeEnsemble(r.id); }
+
+void LabHost::carryOutRequest(const RestoreEnsemble& r) { m_branches.restoreEnsemble(r.id); }
+
+void LabHost::carryOutRequest(const SwapEnsembles& r) { m_branches.swapEnsembles(r.one, r.other); }
+
 void LabHost::carryOutRequest(const Compare& r) {
     m_playback.pause();
     m_branches.compare(r.id);

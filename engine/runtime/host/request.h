@@ -7,6 +7,7 @@
 #include "engine/runs/document/document.h"
 #include "engine/runs/document/moment.h"
 #include "engine/runs/playback/pacing.h"
+#include "engine/runs/playback/result_aim.h"
 #include "engine/runtime/serve/gateway_options.h"
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/step_subject.h"
@@ -36,6 +37,10 @@ struct OpenObserved { std::uint64_t run = 0; std::shared_ptr<const real::Observe
 struct UpdateObserved { std::uint64_t run = 0; std::shared_ptr<const real::ObservedRun> seen; bool grows = false; };
 struct KeepBranch { int id = 0; std::string name, note; };    ///< an empty name is made from what was done; kNone is the shown branch
 struct PruneBranch { int id = 0; };                           ///< neither the lesson nor the shown one; its futures become its parent's
+// See the functions of Branches that have these names.
+struct RemoveEnsemble { int id = 0; };
+struct RestoreEnsemble { int id = 0; };
+struct SwapEnsembles { int one = 0, other = 0; };
 /// That branch comes beside the shown one, to its moment. BranchInfo::kNone: the shown one goes on alone from where it is.
 struct Compare { int id = 0; };
 struct Vary { Variation variation; };                         ///< of the shown run, as a new branch beside it; or Notice::Kind::Refused
@@ -78,6 +83,8 @@ struct SeekToEvent { EventId event; };                        ///< to the end of
 struct ToViolation { std::optional<Property> wanted = {}; };
 struct Play { bool toText = false; };                         ///< `toText`: it stops at the next text of the lesson
 struct PlayToCaption {};                                      ///< See Playback::playToCaption().
+struct PlayToResult { ResultAim aim; };                       ///< See Playback::playTo().
+struct SeekToResult { ResultAim aim; };
 struct EndMotion { std::int64_t step = 0; };                  ///< See Playback::endMotion().
 struct BeginReading { std::int64_t step = 0; int readingMs = 0; bool isAnimated = false; };   ///< See Playback::beginReading().
 struct Pause {};
@@ -107,7 +114,8 @@ struct SetGateway { std::optional<GatewayOptions> options; };
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, BeginAction, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
-                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion, BeginReading>;
+                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion, BeginReading,
+                                PlayToResult, SeekToResult, RemoveEnsemble, RestoreEnsemble, SwapEnsembles>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

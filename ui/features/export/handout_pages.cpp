@@ -63,12 +63,16 @@ private:
     }
 
     void addSection(const QuestionSection& section) {
-        const QString heading =
-            filled(ExportText::tr("Question %1: %2"), {QString::number(++m_questions), section.question});
-        addText(heading, FontRole::Strong, Ink::Accent, kHeadingPixels);
-        addLeadingLines(section.before);
-        if (section.answer) addPictureAndAnswer(section.answer->still);
-        addOtherTopics(section.otherTopics);
+        if (!section.question.isEmpty())
+            addText(filled(ExportText::tr("Question %1: %2"), {QString::number(++m_questions), section.question}),
+                    FontRole::Strong, Ink::Accent, kHeadingPixels);
+        for (const QuestionSection::Answer& answer : section.answers) {
+            addLeadingLines(answer.before);
+            addPictureAndAnswer(answer.panel->still);
+            addOtherTopics(answer.otherTopics);
+            if (&answer != &section.answers.back()) addGap(kGap / 2.0);
+        }
+        endBlock();
         addLines(section.after);
         addGap(kGap);
     }

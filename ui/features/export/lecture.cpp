@@ -143,7 +143,8 @@ Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) 
     for (std::size_t i = 1; i < panels.size(); ++i)
         chapter.stops.push_back(stopAt(panels[i], placeOf(panels[i - 1].still), exportedRun, true));
     const Batch& last = exportedRun.goTo(range.to);
-    chapter.questions = ownQuestionsOf(last.trace, last.progress.start.step, last.progress.branch);
+    const BranchInfo& branch = last.progress.branch;
+    chapter.questions = ownQuestionsOf(resultsOf(last.trace, last.progress.start.step, branch), last.trace, branch);
     if (!chapter.questions.empty() && last.trace.beginning().followsHistory())
         chapter.startingState = exportedRun.goTo(exportedRun.beginning()).view;
     const Stop& end = chapter.stops.back();

@@ -34,26 +34,30 @@ std::vector<std::vector<const Panel*>> panelsByQuestion(const Chapter& chapter) 
     return found;
 }
 
-const Panel* answerAmong(const std::vector<const Panel*>& panels, const OwnQuestion& question) {
+std::vector<const Panel*> answersAmong(const std::vector<const Panel*>& panels, const OwnQuestion& question) {
+    std::vector<const Panel*> answers;
     const Panel* last = nullptr;
     for (const Panel* panel : panels) {
-        if (question.answer && panel->result.verdict && panel->result.verdict->event == question.answer->event)
-            return panel;
+        if (panel->result.verdict && question.isAnsweredBy(*panel->result.verdict)) answers.push_back(panel);
         if (showsResult(*panel) && question.owns(stepOfPanel(*panel))) last = panel;
     }
-    if (last || panels.empty()) return last;
+    if (answers.empty() && last) return {last};
+    if (!answers.empty() || panels.empty()) return answers;
     // Without an experiment, such as in a first election, the last picture answers the question.
     const Trace& trace = panels.back()->still.trace;
-    const std::size_t actions = question.answer ? trace.actionsBefore(question.answer->event + 1) : 0;
+    const std::size_t actions =
+        question.results.empty() ? 0 : trace.actionsBefore(question.results.back().verdict->event + 1);
     const bool isOfExperiment = actions > 0 && trace.actions()[actions - 1].experiment != kNoEvent;
-    return isOfExperiment ? nullptr : panels.back();
+    const bool hasMovedOn = stepOfPanel(*panels.back()) > question.start.step;
+    if (!isOfExperiment && hasMovedOn && !question.text.empty()) answers.push_back(panels.back());
+    return answers;
 }
 
 /// The question is the heading, so the title of its result names the actions.
 QString titleBelowQuestion(const Panel& panel) {
     KeptResult result = panel.result;
     result.choice.title.clear();
-    return resultTitle(panel.name, result, panel.still.trace);
+    return resultLabel(result, panel.still.trace);
 }
 
 QStringList smallLinesOf(const Panel& panel) {
@@ -101,25 +105,24 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
     const std::vector<std::vector<const Panel*>> owned = panelsByQuestion(chapter);
     for (std::size_t i = 0; i < owned.size(); ++i) {
         const OwnQuestion& question = chapter.questions[i];
-        const Panel* answer = answerAmong(owned[i], question);
+        const std::vector<const Panel*> answers = answersAmong(owned[i], question);
         const bool isInChapter =
             chapter.range.from.step <= question.start.step && question.start.step <= chapter.range.to.step;
-        if (!answer && (question.answer || !isInChapter)) continue;
-        QuestionSection section{QString::fromStdString(question.text), answer};
-        if (sections.empty() && chapter.startingState) section.before << startingStateLine(*chapter.startingState);
-        if (!answer) {
-            sections.push_back(std::move(section));
-            continue;
-        }
-        QStringList* lines = &section.before;
+        if (answers.empty() && (!question.results.empty() || !isInChapter || question.text.empty())) continue;
+        QuestionSection section{QString::fromStdString(question.text)};
+        QStringList lines;
+        if (sections.empty() && chapter.startingState) lines << startingStateLine(*chapter.startingState);
         for (const Panel* panel : owned[i]) {
-            if (panel != answer) *lines << smallLinesOf(*panel);
-            else lines = &(section.after << privateNoteOf(*answer));
+            if (std::ranges::count(answers, panel) == 0) {
+                lines << smallLinesOf(*panel);
+                continue;
+            }
+            if (showsResult(*panel)) lines << titleBelowQuestion(*panel);
+            Panel untitled = *panel;
+            untitled.result.choice.title.clear();
+            section.answers.push_back({panel, std::exchange(lines, {privateNoteOf(*panel)}), untitled.otherTopics()});
         }
-        if (answer->number > 0) section.before << titleBelowQuestion(*answer);
-        Panel untitled = *answer;
-        untitled.result.choice.title.clear();
-        section.otherTopics = untitled.otherTopics();
+        section.after = lines;
         sections.push_back(std::move(section));
     }
     return sections;
@@ -127,7 +130,9 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
 
 QString handoutTitleOf(const Lecture& lecture) {
     std::size_t questions = 0;
-    for (const Chapter& chapter : lecture.chapters) questions += questionSectionsOf(chapter).size();
+    for (const Chapter& chapter : lecture.chapters)
+        for (const QuestionSection& section : questionSectionsOf(chapter))
+            questions += section.question.isEmpty() ? 0 : 1;
     const Chapter& first = lecture.chapters.front();
     if (questions == 0 || first.questions.empty() || !first.branch().name.empty()) return lecture.title();
     return questions == 1 ? ExportText::tr("A question about ZooKeeper")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The handout gives each of the lecturer's own questions one picture. Its other results get a line each.
+// The handout gives each of the lecturer's own questions a picture for each answer. Other results get a line.
 #pragma once
 
 #include "ui/features/export/lecture.h"
@@ -7,9 +7,14 @@
 namespace zab {
 
 struct QuestionSection {
-    QString question;
-    const Panel* answer = nullptr;  ///< It lives as long as the chapter. A question that was left open has none.
-    QStringList before = {}, otherTopics = {}, after = {};
+    struct Answer {
+        const Panel* panel = nullptr;  ///< It lives as long as the chapter.
+        QStringList before = {}, otherTopics = {};
+    };
+
+    QString question;                  ///< This is empty for what the lecturer did after dismissing a question.
+    std::vector<Answer> answers = {};  ///< A question that was left open has none.
+    QStringList after = {};
 };
 
 /// A question has no section if its results are omitted, or if another chapter tells them.

@@ -286,8 +286,9 @@ std::vector<MenuEntry> BranchActions::entries(bool asB) {
     for (const BranchInfo& branch : progress.branches) {
         if (branch.id == BranchInfo::kLesson || (asB && branch.parent == BranchInfo::kNone)) continue;
         // The ensembles of a lecture all have the same name, and differ in their questions.
-        const std::string question = branch.name.empty() ? questionOutlineOf(branch).first : std::string();
-        const QString name = question.empty() ? branchName(branch) : QString::fromStdString(question);
+        const std::vector<StoredQuestion> questions = storedQuestionsOf(branch);
+        const bool isNamed = questions.empty() || !branch.name.empty();
+        const QString name = isNamed ? branchName(branch) : QString::fromStdString(questions.front().text);
         list.push_back({QStringLiteral("%1 (%2)").arg(name.left(80), branchOrigin(branch)),
                         [this, asB, id = branch.id] { asB ? showAsB(id) : showAlone(id); },
                         branch.id == subject() && asB == progress.comparison.has_value()});

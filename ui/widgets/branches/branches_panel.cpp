@@ -91,7 +91,7 @@ private:
 
 }  // namespace
 
-BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions)
+BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions, QWidget* lecture)
     : m_bench(bench), m_actions(actions), m_tree(new QTreeWidget), m_hint(new QLabel) {
     m_tree->setHeaderHidden(true);
     m_tree->setIndentation(0);
@@ -105,8 +105,13 @@ BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions)
     m_tree->viewport()->installEventFilter(this);
     m_hint->setObjectName(QStringLiteral("soft"));
     m_hint->setWordWrap(true);
-    column()->addWidget(m_tree, 1);
-    column()->addWidget(m_hint);
+    auto* branches = new QVBoxLayout;
+    branches->addWidget(m_tree, 1);
+    branches->addWidget(m_hint);
+    auto* row = new QHBoxLayout;
+    row->addWidget(lecture, 2);
+    row->addLayout(branches, 1);
+    column()->addLayout(row, 1);
     connect(m_tree, &QTreeWidget::itemClicked, this, [this] { m_actions.showAsB(current()); });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &BranchesPanel::openMenu);
     connect(&bench.feed, &TraceFeed::progressChanged, this, &BranchesPanel::follow);

@@ -18,7 +18,8 @@ class BranchesPanel : public Card {
     Q_OBJECT
 
 public:
-    BranchesPanel(const Workbench& bench, BranchActions& actions);
+    /// `lecture` is shown beside the branches.
+    BranchesPanel(const Workbench& bench, BranchActions& actions, QWidget* lecture);
 
 protected:
     void retranslate() final { showRows(); }

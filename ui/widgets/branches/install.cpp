@@ -3,6 +3,7 @@
 #include "ui/widgets/branches/branch_actions.h"
 #include "ui/widgets/branches/branches_panel.h"
 #include "ui/widgets/branches/comparison_panel.h"
+#include "ui/widgets/branches/lecture_list.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/text/property_words.h"
@@ -137,7 +138,7 @@ void installBranches(Shell& shell) {
                     .title = QT_TRANSLATE_NOOP("Shell", "Branches"),
                     .rank = 6,
                     .keys = "Alt+K",
-                    .widget = new BranchesPanel(shell.bench, *branches)});
+                    .widget = new BranchesPanel(shell.bench, *branches, new LectureList(shell))});
     shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), {"branches", 30}, [&shell] {
                                return variationEntries(shell);
                            }});

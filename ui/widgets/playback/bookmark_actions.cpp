@@ -88,7 +88,8 @@ void BookmarkActions::askForNote() {
         const std::optional<std::string> before = textsAt(at.step, all()).note, edited = text.trimmed().toStdString();
         store(edited);
         if (edited != before)
-            m_shell.part<LastEdit>().note([store, before] { store(before); }, [store, edited] { store(edited); });
+            m_shell.part<EditHistory>().note(
+                {[store, before] { store(before); }, [store, edited] { store(edited); }, m_shell.progress().branch});
     });
     setRoomFont(*dialog, m_shell.bench.appearance.theme(), m_shell.window);
     dialog->open();

@@ -82,8 +82,10 @@ void addObservedClient(Shell& shell) {
 
 void installPlayback(Shell& shell) {
     addObservedClient(shell);
-    new QuestionWalk(shell);
-    auto* bar = new CaptionBar(shell, *new RunActions(shell));
+    auto* questions = new QuestionWalk(shell);
+    auto* run = new RunActions(shell);
+    run->addWalk(*questions);
+    auto* bar = new CaptionBar(shell, *run);
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);
     addUndoActions(shell);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/question_walk.h"
 
-#include "engine/core/base/phrases.h"
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/shown_result.h"
@@ -16,44 +15,25 @@ QuestionWalk::QuestionWalk(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .label = QT_TRANSLATE_NOOP("Shell", "Go to your first question"),
                        .keys = "Ctrl+Home",
                        .menu = {"result", 11},
-                       .isEnabled = [this] { return firstRun() != nullptr; },
+                       .isEnabled = [this] { return !examples().empty(); },
                        .needsSimulator = true},
-                      [this] { goTo(*firstRun(), 0); });
+                      [this] { goTo(*examples().front(), 0); });
     connect(&shell, &Shell::refreshed, this, &QuestionWalk::refresh);
     connect(&shell.documents, &Documents::viewWanted, this, [this] { m_isJustOpened = true; });
     connect(&shell.bench.client, &LabClient::asked, this, [this] {
         m_isJustOpened = false;
-        m_target.reset();
+        m_arrival = {};
     });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
-        m_headsForStart = true;
-        m_leftAfter = INT64_MAX;
-        m_restStep = m_revealedStep = -1;
-    });
-    connect(&shell.bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
-        if (notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending))
-            m_restStep = m_shell.bench.feed.view()->step;
+        m_posed = kWhicheverIsHere;
+        m_revealedForecast = kNone;
     });
 }
 
 // --- What the class reads --------------------------------------------------------------------------------------------
 
-void QuestionWalk::refresh() {
-    if (m_shell.isOpening()) return;
-    readQuestions();
-    findPlace();
-    if (m_shell.bench.feed.waits()) return;
-    m_headsForStart = false;
-    if (m_target) reachTarget();
-    else if (m_isJustOpened) greetOpenedLecture();
-}
-
-void QuestionWalk::readQuestions() {
+const std::shared_ptr<const QuestionWalk::Results>& QuestionWalk::results() const {
     const Progress& progress = m_shell.progress();
-    if (!hasOwnQuestions(progress.branch) || progress.comparison || m_shell.mode.state().followsLesson) {
-        m_source = {};
-        return m_questions.clear();
-    }
     const Trace& trace = m_shell.bench.feed.trace();
     Source source{.branch = progress.branch.id,
                   .start = progress.start.step,
@@ -61,7 +41,47 @@ void QuestionWalk::readQuestions() {
                   .choices = progress.branch.choices};
     if (const std::size_t end = trace.actions().end(); end > 0) source.lastAction = trace.actions()[end - 1];
     if (const std::size_t end = trace.verdicts().end(); end > 0) source.lastVerdict = trace.verdicts()[end - 1];
-    if (std::exchange(m_source, source) != source) m_questions = ownQuestionsOf(trace, source.start, progress.branch);
+    if (std::exchange(m_source, source) == source) return m_results;
+    Results read{resultsOf(trace, source.start, progress.branch)};
+    read.questions = ownQuestionsOf(read.spans, trace, progress.branch);
+    return m_results = std::make_shared<const Results>(std::move(read));
+}
+
+const std::vector<OwnQuestion>& QuestionWalk::all() const {
+    static const std::vector<OwnQuestion> none;
+    const Progress& progress = m_shell.progress();
+    const bool asks = hasOwnQuestions(progress.branch) && !progress.comparison && !m_shell.mode.state().followsLesson;
+    return asks ? results()->questions : none;
+}
+
+void QuestionWalk::refresh() {
+    if (m_shell.isOpening() || m_shell.bench.feed.waits()) return;
+    const OwnQuestion* question = reached();
+    if (!question) m_posed = kNone;
+    else if (m_posed == kWhicheverIsHere || hasNewsSince(*question)) m_posed = question->start.step;
+    if (const std::function<void()> arrival = std::exchange(m_arrival, {})) arrival();
+    else if (m_isJustOpened) greetOpenedLecture();
+}
+
+const OwnQuestion* QuestionWalk::reached() const {
+    const std::int64_t step = m_shell.bench.feed.view()->step;
+    const OwnQuestion* last = nullptr;
+    for (const OwnQuestion& question : all())
+        if (question.start.step <= step) last = &question;
+    return last;
+}
+
+const OwnQuestion* QuestionWalk::askedBefore(const OwnQuestion& question) const {
+    const OwnQuestion* last = nullptr;
+    for (const OwnQuestion& earlier : all())
+        if (&earlier < &question && !earlier.text.empty()) last = &earlier;
+    return last;
+}
+
+const OwnQuestion* QuestionWalk::askedAfter(std::int64_t step) const {
+    const auto next = std::ranges::find_if(
+        all(), [step](const OwnQuestion& one) { return one.start.step > step && !one.text.empty(); });
+    return next == all().end() ? nullptr : &*next;
 }
 
 bool QuestionWalk::hasNewsSince(const OwnQuestion& question) const {
@@ -76,27 +96,23 @@ bool QuestionWalk::hasNewsSince(const OwnQuestion& question) const {
     return view.subject.end > question.start.step || (newest && newest->step > question.start.step);
 }
 
-void QuestionWalk::findPlace() {
-    const ClusterView& view = *m_shell.bench.feed.view();
-    const auto isReached = [&view](const OwnQuestion& one) { return one.start.step <= view.step; };
-    const auto index = static_cast<int>(std::ranges::count_if(m_questions, isReached)) - 1;
-    if (std::exchange(m_index, index) != index || view.step <= m_leftAfter) m_leftAfter = INT64_MAX;
-    const OwnQuestion* question = index < 0 ? nullptr : &*(m_questions.begin() + index);
-    if (question && view.step > question->lastShown) m_leftAfter = question->lastShown;
-    m_isDue = question && !hasNewsSince(*question);
-    const std::pair told(view.subject.end, view.subject.verdict);
-    if (std::exchange(m_told, told) != told) m_showsEarlierAnswer = true;
-    if (!m_isDue || m_headsForStart || view.subject.end <= m_shell.progress().start.step) m_showsEarlierAnswer = false;
+bool QuestionWalk::showsEarlierAnswer() const {
+    const OwnQuestion* question = reached();
+    const bool hasEarlierStep = m_shell.bench.feed.view()->subject.end > m_shell.progress().start.step;
+    return question && hasEarlierStep && !hasNewsSince(*question) && m_posed != question->start.step &&
+           m_posed != kWhicheverIsHere;
 }
 
 const OwnQuestion* QuestionWalk::shown() const {
-    const int index = m_index - (m_showsEarlierAnswer ? 1 : 0);
-    if (m_target || index < 0) return nullptr;
-    const OwnQuestion& question = *(m_questions.begin() + index);
-    return m_shell.bench.feed.view()->step > std::min(question.lastShown, m_leftAfter) ? nullptr : &question;
+    const OwnQuestion* question = m_arrival ? nullptr : reached();
+    if (question && showsEarlierAnswer()) question = question == all().data() ? nullptr : std::prev(question);
+    return question && !question->text.empty() ? question : nullptr;
 }
 
-void QuestionWalk::showNewQuestion() { m_headsForStart = true; }
+bool QuestionWalk::isAtStart() const {
+    const OwnQuestion* question = shown();
+    return m_arrival || (question && question == reached() && !hasNewsSince(*question));
+}
 
 bool QuestionWalk::hidesForecast() const {
     const Progress& progress = m_shell.progress();
@@ -107,144 +123,234 @@ bool QuestionWalk::hidesForecast() const {
     if (result && (result->hasChosenAnswer() || result->choice.isEdited())) return false;
     const EventId told = progress.told ? progress.told->verdict : view.subject.verdict;
     const Verdict* verdict = told == kNoEvent ? nullptr : trace.verdictAt(told);
-    if (!verdict || verdict->step == m_revealedStep) return false;
+    if (!verdict || verdict->step == m_revealedForecast) return false;
     const auto isRequest = [&trace](EventId action) { return trace.roleOf(action) == CommandRole::Request; };
     return isForecast(verdict->clauses.front()) && std::ranges::none_of(verdict->actions, isRequest);
 }
 
-// --- From one question to the next -----------------------------------------------------------------------------------
+// --- Forward ---------------------------------------------------------------------------------------------------------
 
-bool QuestionWalk::hasActionAhead(std::int64_t end) const {
-    const Trace& trace = m_shell.bench.feed.trace();
-    const std::size_t next = trace.actionsBefore(trace.size());
-    return next < trace.actions().end() && trace.actions()[next].step < end;
-}
-
-// The class has seen the last result that the lecturer has prepared, or nothing more will happen.
-bool QuestionWalk::isAtEndOfRun() const {
-    const ClusterView& view = *m_shell.bench.feed.view();
-    const Trace& trace = m_shell.bench.feed.trace();
-    if (m_shell.progress().actsLater || view.holdsVerdict) return false;
-    if (view.step == m_restStep) return true;
-    if (m_isDue || trace.verdicts().end() == 0 || trace.actions().end() == 0) return false;
-    const Verdict& last = *trace.verdicts()[trace.verdicts().end() - 1];
-    return isStop(last) && last.step <= view.step && last.step > trace.actions()[trace.actions().end() - 1].step;
-}
-
-std::vector<const BranchInfo*> QuestionWalk::runs() const {
+std::vector<const BranchInfo*> QuestionWalk::examples() const {
     const Progress& progress = m_shell.progress();
     const bool isSandbox = progress.start != RunPlace() && !progress.attempt && !progress.comparison;
     if (!isSandbox || std::ranges::none_of(progress.branches, hasOwnQuestions)) return {};
-    std::vector<const BranchInfo*> found = runsOfLecture(progress.branches, progress.branch);
-    std::erase_if(found, [&](const BranchInfo* run) { return run != &progress.branch && !hasOwnQuestions(*run); });
-    return found;
+    std::vector<const BranchInfo*> prepared;
+    for (const BranchInfo* run : runsOfLecture(progress.branches, progress.branch))
+        if (const BranchInfo& best = preparedRunOf(*run, progress.branches); hasOwnQuestions(best))
+            prepared.push_back(&best);
+    return prepared;
 }
 
-const BranchInfo* QuestionWalk::firstRun() const {
-    for (const BranchInfo* run : runs())
-        if (const BranchInfo& prepared = preparedRunOf(*run, m_shell.progress().branches); hasOwnQuestions(prepared))
-            return &prepared;
-    return nullptr;
+bool QuestionWalk::isStillToTell(const Verdict& result) const {
+    const ClusterView& view = *m_shell.bench.feed.view();
+    if (result.step > view.step) return true;
+    const Trace& trace = m_shell.bench.feed.trace();
+    const std::size_t next = trace.actionsBefore(trace.size());
+    const bool isCutShort = next < trace.actions().end() && trace.actions()[next].step == view.step;
+    return view.holdsVerdict && !isCutShort && trace.lastVerdict(trace.size())->event == result.event;
+}
+
+// More will come of the lecturer's actions. A class that has another example ahead stops at the prepared result.
+bool QuestionWalk::awaitsResult() const {
+    const Progress& progress = m_shell.progress();
+    const Trace& trace = m_shell.bench.feed.trace();
+    if (progress.actsLater || m_shell.bench.feed.view()->holdsVerdict) return true;
+    const Verdict* newest = trace.lastVerdict(trace.size());
+    const std::size_t actions = trace.actions().end();
+    const bool hasResult = newest && isStop(*newest) && actions > 0 && newest->step > trace.actions()[actions - 1].step;
+    const std::vector<const BranchInfo*> runs = examples();
+    const bool hasLaterExample = !runs.empty() && runs.back()->id != progress.branch.id;
+    return progress.awaitsVerdict && !(hasResult && hasLaterExample && m_shell.mode.layout().isPresenting());
+}
+
+bool QuestionWalk::revealsForecast() {
+    if (!hidesForecast() || isAtStart() || m_shell.progress().playing) return false;
+    const Trace& trace = m_shell.bench.feed.trace();
+    const std::size_t next = trace.actionsBefore(trace.size());
+    const std::int64_t end = shown() ? shown()->end : INT64_MAX;
+    if (next < trace.actions().end() && trace.actions()[next].step < end) return false;
+    m_revealedForecast = trace.verdictAt(m_shell.bench.feed.view()->subject.verdict)->step;
+    m_shell.refresh();
+    return true;
+}
+
+bool QuestionWalk::goOn(Stride stride) {
+    const bool isPlaying = m_shell.progress().playing;
+    const OwnQuestion* question = shown();
+    const std::int64_t step = m_shell.bench.feed.view()->step;
+    // While the run plays, the window often waits for the engine, and must not lose the key.
+    if (m_arrival || (m_shell.bench.feed.waits() && !isPlaying))
+        return m_arrival || (question && stride == Stride::ToStop);
+    if (revealsForecast()) return true;
+    if (stride == Stride::ToStop) return (question && goToNextResult(*question)) || leadOn();
+    const auto isAhead = [this](const OwnQuestion::Result& one) { return isStillToTell(*one.verdict); };
+    const bool hasStepsLeft = question && std::ranges::any_of(question->results, isAhead);
+    const bool isAtEnd = showsEarlierAnswer() || (!askedAfter(step) && !awaitsResult());
+    return !isPlaying && !hasStepsLeft && isAtEnd && leadOn();
+}
+
+bool QuestionWalk::goToNextResult(const OwnQuestion& question) {
+    const std::int64_t step = m_shell.bench.feed.view()->step;
+    const auto next = std::ranges::find_if(
+        question.results, [this](const OwnQuestion::Result& one) { return isStillToTell(*one.verdict); });
+    const bool isLast = &question == &all().back();
+    ResultAim aim{.step = step + 1, .isKnown = false};
+    if (next != question.results.end()) aim = {.step = next->verdict->step, .preparedAt = next->preparedAt};
+    else if (!isLast || !awaitsResult()) return false;
+    if (!isLast && std::next(&question)->follows == kNoEvent) aim.latestStep = question.end;
+    if (step >= aim.latestStep) return false;
+    m_posed = question.start.step;
+    if (m_shell.progress().playing) m_shell.bench.client.ask(SeekToResult{aim});
+    else m_shell.bench.client.ask(PlayToResult{aim});
+    return true;
 }
 
 bool QuestionWalk::leadOn() {
     const Progress& progress = m_shell.progress();
-    const std::vector<const BranchInfo*> all = runs();
-    if (all.empty() || !isAtEndOfRun()) return false;
+    const OwnQuestion* question = shown();
+    const std::int64_t read = question ? question->start.step : m_shell.bench.feed.view()->step - 1;
+    if (const OwnQuestion* next = askedAfter(read)) {
+        pose(*next);
+        return true;
+    }
+    const std::vector<const BranchInfo*> runs = examples();
+    if (runs.empty() || (!question && awaitsResult())) return false;
     // After a what-if in front of the class, the lecture goes on in the run that was prepared.
     const BranchInfo& prepared = preparedRunOf(progress.branch, progress.branches);
-    if (&prepared != &progress.branch) {
-        if (m_shell.mode.layout().isPresenting()) goTo(prepared, static_cast<int>(m_questions.size()));
-        return m_shell.mode.layout().isPresenting();
-    }
-    const auto next = std::ranges::find(all, &progress.branch) + 1;
-    if (m_questions.empty() || next == all.end()) return false;
-    goTo(**next, 0);
-    return true;
-}
-
-bool QuestionWalk::goOn() {
-    const ClusterView& view = *m_shell.bench.feed.view();
-    if (m_shell.bench.feed.waits() || m_shell.progress().playing) return m_target.has_value();
-    const OwnQuestion* question = shown();
-    if (hidesForecast() && !isAtStart() && !hasActionAhead(question ? question->end : INT64_MAX)) {
-        m_revealedStep = m_shell.bench.feed.trace().verdictAt(view.subject.verdict)->step;
-    } else if (m_showsEarlierAnswer && !view.holdsVerdict) {
-        m_showsEarlierAnswer = false;
-    } else {
-        return leadOn();
-    }
-    m_shell.refresh();
-    return true;
-}
-
-bool QuestionWalk::goBack() {
-    const Progress& progress = m_shell.progress();
-    if (m_shell.bench.feed.waits() || progress.playing || m_questions.empty()) return m_target.has_value();
-    const std::vector<const BranchInfo*> all = runs();
-    const auto own = std::ranges::find(all, &progress.branch);
-    // The class skips what has prepared the first question, but the lecturer can step back into it.
     const bool presents = m_shell.mode.layout().isPresenting();
-    const bool isUnused = m_shell.bench.feed.view()->subject.end <= progress.start.step;
-    if (m_index == 0 && m_isDue && !m_showsEarlierAnswer && (presents || isUnused)) {
-        const bool hasEarlierRun = own != all.begin();
-        if (hasEarlierRun) goTo(**(own - 1), kLastAnswer);
-        if (hasEarlierRun || isUnused) return true;
+    if (&prepared != &progress.branch) {
+        if (presents)
+            afterShowing(prepared, read, [this, read] { pose(askedAfter(read) ? *askedAfter(read) : all().back()); });
+        return presents;
     }
-    if (goBackToAnswer()) return true;
-    m_headsForStart = !m_isDue;
-    return false;
-}
-
-bool QuestionWalk::goBackToAnswer() {
-    if (!isAtStart() || m_shell.bench.feed.view()->subject.end <= m_shell.progress().start.step) return false;
-    m_showsEarlierAnswer = true;
-    m_shell.refresh();
+    if (!question && (!presents || all().empty())) return false;
+    const auto own = std::ranges::find(runs, &prepared);
+    if (own != runs.end() && own + 1 != runs.end()) goTo(**(own + 1), 0);
+    else
+        m_shell.messages.post({.owner = "lecture",
+                               .text = tr("That was the last question."),
+                               .until = UserMessage::Until::NextRequest,
+                               .isForClass = true});
     return true;
 }
 
-void QuestionWalk::goTo(const BranchInfo& run, int index) {
-    const Target target{run.id, index};
-    if (run.id != m_shell.progress().branch.id) {
-        // That run was probably left at its answer, which must not flash up.
-        const std::int64_t step = questionOutlineOf(run).stepBeforeAnswers;
-        m_shell.documents.show(BranchInfo(run));
-        if (index != kLastAnswer) m_shell.bench.client.ask(SeekTo{step});
+// --- Back ------------------------------------------------------------------------------------------------------------
+
+bool QuestionWalk::goBack(Stride stride) {
+    const ClusterView& view = *m_shell.bench.feed.view();
+    const OwnQuestion* question = shown();
+    if (m_shell.bench.feed.waits()) return m_arrival || (question && stride == Stride::ToStop);
+    if (!question) return false;
+    const bool isUnused = view.subject.end <= m_shell.progress().start.step;
+    if (isAtStart()) {
+        // The class skips what has prepared the first question, but the lecturer can step back into it.
+        const bool isFirst = !askedBefore(*question), presents = m_shell.mode.layout().isPresenting();
+        if (isUnused || (isFirst ? presents : stride == Stride::ToStop)) {
+            leadBack(*question);
+        } else {
+            m_posed = kNone;
+            m_shell.refresh();
+        }
+        return true;
     }
-    m_target = target;
-    m_shell.refresh();
+    if (stride == Stride::Step) return false;
+    const Verdict* earlier = nullptr;
+    for (const OwnQuestion::Result& result : question->results) {
+        const bool isOnWall = result.verdict->step == view.step || result.verdict->event == view.subject.verdict;
+        if (!isStillToTell(*result.verdict) && !isOnWall) earlier = result.verdict.get();
+    }
+    if (earlier) goToResult(*earlier);
+    else pose(*question);
+    return true;
 }
 
-void QuestionWalk::reachTarget() {
-    const Target target = *std::exchange(m_target, std::nullopt);
-    if (target.branch != m_shell.progress().branch.id || m_questions.empty()) return;
-    const OwnQuestion& last = m_questions.back();
-    if (target.index == kLastAnswer) {
-        m_shell.bench.client.ask(SeekToPlace{last.answer ? placeOf(*last.answer) : last.start});
-    } else {
-        const OwnQuestion& question = target.index < std::ssize(m_questions) ? m_questions[target.index] : last;
-        m_shell.bench.client.ask(SeekToPlace{question.start});
-        m_headsForStart = true;
+void QuestionWalk::leadBack(const OwnQuestion& question) {
+    if (const OwnQuestion* earlier = askedBefore(question)) return goToEndOf(*earlier);
+    const std::vector<const BranchInfo*> runs = examples();
+    const auto own = std::ranges::find(runs, &preparedRunOf(m_shell.progress().branch, m_shell.progress().branches));
+    if (own == runs.begin() || own == runs.end()) return;
+    afterShowing(**(own - 1), kNone, [this] {
+        const OwnQuestion& last = all().back();
+        if (const OwnQuestion* asked = last.text.empty() ? askedBefore(last) : &last) goToEndOf(*asked);
+    });
+}
+
+// --- Jumps -----------------------------------------------------------------------------------------------------------
+
+void QuestionWalk::pose(const OwnQuestion& question) {
+    const RunPlace start = question.start;
+    const bool isThere = &question == reached() && !hasNewsSince(question) && !m_shell.progress().playing;
+    if (isThere && !m_shell.bench.feed.view()->holdsVerdict) m_shell.bench.client.pause();
+    else if (question.follows != kNoEvent) m_shell.bench.client.ask(SeekToResult{{start.step}});
+    else m_shell.bench.client.ask(SeekToPlace{start});
+    m_posed = start.step;
+    m_arrival = [] {};  // The caption stays empty until the run is there.
+}
+
+void QuestionWalk::goToResult(const Verdict& result) {
+    ResultAim aim{result.step};
+    if (const OwnQuestion* next = askedAfter(result.step - 1); next && next->follows == kNoEvent)
+        aim.latestStep = next->start.step;
+    m_shell.bench.client.ask(SeekToResult{aim});
+    m_posed = kNone;
+    m_arrival = [] {};
+}
+
+void QuestionWalk::finishResult(std::function<void()> then) {
+    const OwnQuestion* question = m_shell.progress().playing ? shown() : nullptr;
+    if (question && goToNextResult(*question)) m_arrival = std::move(then);
+    else then();
+}
+
+void QuestionWalk::goToEndOf(const OwnQuestion& question) {
+    if (question.results.empty()) pose(question);
+    else goToResult(*question.results.back().verdict);
+}
+
+void QuestionWalk::goTo(const BranchInfo& run, std::int64_t step) {
+    // That run was probably left at an answer, which must not flash up.
+    const std::vector<StoredQuestion> stored = storedQuestionsOf(run);
+    std::int64_t beforeAnswer = std::max(step, stored.front().step());
+    if (std::ranges::any_of(stored, &StoredQuestion::isTitle))
+        beforeAnswer = run.deeds.empty() ? 0 : std::min(beforeAnswer, run.deeds.front().step);
+    afterShowing(run, beforeAnswer, [this, step] {
+        const OwnQuestion* question = askedAfter(kNone);
+        for (const OwnQuestion& one : all())
+            if (one.start.step <= step && !one.text.empty()) question = &one;
+        pose(*question);
+    });
+}
+
+/// Another run first goes to `step`, unless that is kNone.
+void QuestionWalk::afterShowing(const BranchInfo& run, std::int64_t step, std::function<void()> then) {
+    const int id = run.id;
+    if (id != m_shell.progress().branch.id) {
+        m_shell.documents.show(BranchInfo(run));
+        if (step != kNone) m_shell.bench.client.ask(SeekTo{step});
     }
-    // The caption stays empty until the run is there.
-    m_target = Target();
+    m_arrival = [this, id, then = std::move(then)] {
+        if (id == m_shell.progress().branch.id && askedAfter(kNone)) then();
+    };
+    m_shell.refresh();
 }
 
 // A lecture is usually saved at an answer. One that was left in the middle of a run resumes there.
 void QuestionWalk::greetOpenedLecture() {
-    const BranchInfo* first = firstRun();
-    if (!first) return;
-    const bool isAtEnd = isAtEndOfRun() || m_shell.bench.feed.view()->now >= m_shell.progress().branch.end;
+    const std::vector<const BranchInfo*> runs = examples();
+    if (runs.empty()) return;
+    const bool isAtEnd = !awaitsResult() || m_shell.bench.feed.view()->now >= m_shell.progress().branch.end;
     if (m_shell.mode.layout().isPresenting() && isAtEnd) {
         m_isJustOpened = false;
-        return goTo(*first, 0);
+        return goTo(*runs.front(), 0);
     }
     QAction& start = m_shell.actions.action("lecture.start");
-    m_shell.messages.post({"lecture",
-                           tr("This document contains your questions. Click Next to go through them."),
-                           UserMessage::Level::Hint,
-                           UserMessage::Until::NextRequest,
-                           {{start.text(), [&start] { start.trigger(); }}}});
+    m_shell.messages.post(
+        {"lecture",
+         tr("This document contains your questions. Click Next to go through them."),
+         UserMessage::Level::Hint,
+         UserMessage::Until::NextRequest,
+         {{start.text(), [&start] { start.trigger(); }},
+          {QCoreApplication::translate("Shell", "Edit your lecture"), [this] { m_shell.show("future"); }}}});
 }
 
 }  // namespace zab

@@ -1,47 +1,53 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Leads through the lecturer's own questions: which one the class reads now, and where Next and Back go between two of
-// them, also from one ensemble to another.
+// Leads through the lecturer's own questions: which one the class reads now, and where Next and Back go, also from one
+// ensemble to another.
 #pragma once
 
 #include "engine/runs/playback/own_questions.h"
+#include "ui/widgets/playback/walk.h"
 
 #include <QObject>
+
+#include <functional>
 
 namespace zab {
 
 class Shell;
 
-class QuestionWalk : public QObject {
+class QuestionWalk : public QObject, public Walk {
     Q_OBJECT
 public:
+    struct Results {
+        std::vector<ResultSpan> spans = {};
+        std::vector<OwnQuestion> questions = {};
+    };
+
     explicit QuestionWalk(Shell& shell);
 
-    /// These are the questions of the shown run.
-    const std::vector<OwnQuestion>& all() const { return m_questions; }
+    /// These are of the shown run. They are asked for in every frame, and read again only when the run has changed.
+    const std::shared_ptr<const Results>& results() const;
+    const std::vector<OwnQuestion>& all() const;
     /// Returns the question that is above the caption, or nullptr.
     const OwnQuestion* shown() const;
     /// Nothing has happened since the start of the shown question, so the caption would be about the one before it.
-    bool isAtStart() const { return m_target || (m_isDue && !m_showsEarlierAnswer); }
+    bool isAtStart() const;
     /// The caption would tell the class how long a write will take.
     bool hidesForecast() const;
+    /// Returns the prepared run of each ensemble that has questions, in the lecture's order.
+    std::vector<const BranchInfo*> examples() const;
 
-    // These two return false if an ordinary step is due.
-    bool goOn();
-    bool goBack();
-    /// Returns from the start of a question to the earlier answer at the same point, if there is one.
-    bool goBackToAnswer();
-    /// Goes to the start of a question of that run. The first one has the index 0.
-    void goTo(const BranchInfo& run, int index);
+    bool goOn(Stride stride) override;
+    bool goBack(Stride stride) override;
+    /// Goes to the start of the question that has begun by that step of the run, or else of its first question.
+    void goTo(const BranchInfo& run, std::int64_t step);
+    void goToResult(const Verdict& result);
+    /// Calls `then` at once, unless the run is playing to a result of the shown question. That is shown first.
+    void finishResult(std::function<void()> then);
     /// A question that starts where the run is appears at once, in the place of the earlier answer.
-    void showNewQuestion();
+    void showNewQuestion() { m_posed = kWhicheverIsHere; }
 
 private:
-    static constexpr int kLastAnswer = -1;
-    /// The questions of another run are known only when that run is shown.
-    struct Target {
-        int branch = BranchInfo::kNone, index = 0;
-    };
-    /// The questions are read again only when one of these changes.
+    static constexpr std::int64_t kNone = -1, kWhicheverIsHere = -2;
     struct Source {
         int branch = BranchInfo::kNone;
         std::int64_t start = 0;
@@ -53,32 +59,32 @@ private:
     };
 
     void refresh();
-    void readQuestions();
-    void findPlace();
-    void reachTarget();
     void greetOpenedLecture();
+    /// Returns the last question whose start the run has reached, or nullptr.
+    const OwnQuestion* reached() const;
+    const OwnQuestion* askedBefore(const OwnQuestion& question) const;
+    const OwnQuestion* askedAfter(std::int64_t step) const;
     bool hasNewsSince(const OwnQuestion& question) const;
-    bool hasActionAhead(std::int64_t end) const;
-    bool isAtEndOfRun() const;
+    bool showsEarlierAnswer() const;
+    bool isStillToTell(const Verdict& result) const;
+    bool awaitsResult() const;
+    bool revealsForecast();
+    bool goToNextResult(const OwnQuestion& question);
     bool leadOn();
-    /// Returns the runs that have questions, and the shown one. It is empty outside a sandbox.
-    std::vector<const BranchInfo*> runs() const;
-    /// Returns nullptr if no run has a question.
-    const BranchInfo* firstRun() const;
+    void leadBack(const OwnQuestion& question);
+    void pose(const OwnQuestion& question);
+    void goToEndOf(const OwnQuestion& question);
+    void afterShowing(const BranchInfo& run, std::int64_t step, std::function<void()> then);
 
     Shell& m_shell;
-    Source m_source;
-    std::vector<OwnQuestion> m_questions;
-    int m_index = -1;  ///< This is the last question whose start the run has reached.
-    bool m_isDue = false;
-    /// One point of the run is both an answer and the start of the next question, and the class needs to see each.
-    bool m_showsEarlierAnswer = false;
-    bool m_headsForStart = false;             ///< The request under way skips that earlier answer.
-    std::pair<std::int64_t, EventId> m_told;  ///< The caption was about the step that ends here, and this verdict.
-    /// A question that has left the wall does not return when a later result becomes its answer.
-    std::int64_t m_leftAfter = INT64_MAX;
-    std::int64_t m_restStep = -1, m_revealedStep = -1;
-    std::optional<Target> m_target;
+    mutable Source m_source;
+    mutable std::shared_ptr<const Results> m_results = std::make_shared<const Results>();
+    /// One point of a run can be both an answer and the start of the next question. The class has read the question
+    /// that starts at this step.
+    std::int64_t m_posed = kWhicheverIsHere;
+    std::int64_t m_revealedForecast = kNone;
+    /// The questions of another run are known only when that run is shown, and then this is called.
+    std::function<void()> m_arrival;
     bool m_isJustOpened = false;
 };
 

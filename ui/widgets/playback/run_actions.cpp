@@ -2,7 +2,6 @@
 #include "ui/widgets/playback/run_actions.h"
 
 #include "ui/widgets/playback/detour.h"
-#include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
@@ -30,7 +29,7 @@ RunActions::RunActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     addStepSizes();
     // A key that a student has held down since before an answer must not pass it.
     connect(&shell, &Shell::refreshed, this, [&shell] {
-        const bool repeats = !shell.mode.state().studies() || !shell.mode.state().hasQuestion;
+        const bool repeats = !shell.mode.state().studies() || !shell.mode.layout().options;
         for (const char* id : {"run.next", "run.step"}) shell.actions.action(id).setAutoRepeat(repeats);
     });
 }
@@ -62,10 +61,10 @@ void RunActions::addSteps() {
     actions.add({.id = "run.back",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"),
-                 .keys = "Left; PgUp",
+                 .keys = "PgUp",
                  .menu = {"simulate", 3},
                  .repeats = true},
-                [this] { step(false); });
+                [this] { goBack(Walk::Stride::ToStop); });
     actions.add({.id = "run.restart",
                  .label = QT_TRANSLATE_NOOP("Shell", "Start over"),
                  .keys = "Home",
@@ -75,7 +74,12 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Step forward, even at a question"),
                  .keys = "Right",
                  .repeats = true},
-                [this] { step(true); });
+                [this] { stepForward(); });
+    actions.add({.id = "run.stepBack",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Step back, even at a question"),
+                 .keys = "Left",
+                 .repeats = true},
+                [this] { goBack(Walk::Stride::Step); });
     actions.add({.id = "run.toViolation",
                  .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to the next property violation"),
@@ -194,10 +198,16 @@ bool RunActions::skipsLastMotion() const {
     return true;
 }
 
+// A lecture's captions are its questions and results. Any other size that the user has chosen is meant for every key.
+bool RunActions::walks(bool (Walk::*move)(Walk::Stride), Walk::Stride stride) {
+    if (m_size != Step::Normal) stride = m_size == Step::Beat ? Walk::Stride::ToStop : Walk::Stride::Step;
+    return std::ranges::any_of(m_walks, [move, stride](Walk* walk) { return (walk->*move)(stride); });
+}
+
 void RunActions::goOn() {
     if (skipsLastMotion()) return;
     if (m_sequel && m_sequel()) return;
-    if (m_shell.part<QuestionWalk>().goOn()) return;
+    if (walks(&Walk::goOn, Walk::Stride::ToStop)) return;
     if (isAtEndOfDetour(m_shell)) {
         if (!m_shell.bench.feed.waits()) m_shell.actions.action("branch.back").trigger();
         return;
@@ -212,20 +222,26 @@ void RunActions::goOn() {
     else m_shell.bench.client.ask(GoOn{engineSize()});
 }
 
-void RunActions::step(bool forward) {
-    if (forward && (skipsLastMotion() || !mayContinue())) return;
+void RunActions::stepForward() {
+    if (skipsLastMotion() || !mayContinue()) return;
+    if (m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
+    if (playsToCaptions()) return goOn();
+    // Away from the class, Right steps on beyond the last answer of a run.
+    const bool leadsOn = m_shell.mode.layout().isPresenting() || m_size == Step::Beat;
+    if (leadsOn && walks(&Walk::goOn, Walk::Stride::Step)) return;
+    if (const std::optional<StepSize> size = engineSize()) m_shell.bench.client.stepForward(*size);
+    else m_shell.bench.client.nextBeat(true);
+}
+
+void RunActions::goBack(Walk::Stride stride) {
     LabClient& client = m_shell.bench.client;
-    if (forward && m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
-    if (playsToCaptions() && forward) return goOn();
     if (isOnDetour(m_shell)) return stepBackOnDetour(m_shell);
-    // Some clickers send the arrow keys. Away from the class, Right steps on beyond the last answer of a run.
-    auto& questions = m_shell.part<QuestionWalk>();
-    if (forward ? m_shell.mode.layout().isPresenting() && questions.goOn() : questions.goBack()) return;
+    if (walks(&Walk::goBack, stride)) return;
     // Before its first caption, a lesson has no picture that a newcomer could read.
     const bool isAtFirst = m_shell.progress().beat <= 1 && !m_shell.progress().playing && !m_shell.bench.feed.waits();
-    if (playsToCaptions()) return isAtFirst ? client.ask(SeekToCaption{1}) : client.ask(PreviousBeat{});
-    if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
-    else forward ? client.nextBeat(true) : client.ask(PreviousBeat{});
+    if (playsToCaptions() && isAtFirst) client.ask(SeekToCaption{1});
+    else if (const std::optional<StepSize> size = engineSize(); size && !playsToCaptions()) client.stepBack(*size);
+    else client.ask(PreviousBeat{});
 }
 
 void RunActions::goToStage(ElectionStage stage) {

@@ -5,6 +5,7 @@
 #include "engine/runs/playback/pacing.h"
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/lab/step_subject.h"
+#include "ui/widgets/playback/walk.h"
 
 #include <QObject>
 
@@ -60,6 +61,8 @@ public:
     void addGate(std::function<bool()> gate) { m_gates.push_back(std::move(gate)); }
     /// Next first calls `leave`, which returns true if the lesson is over and it has opened what follows.
     void setSequel(std::function<bool()> leave) { m_sequel = std::move(leave); }
+    /// Next and Back ask each walk first. It must live as long as the window.
+    void addWalk(Walk& walk) { m_walks.push_back(&walk); }
     /// What Next does once the gates have let it through.
     void goOn();
     /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
@@ -71,7 +74,10 @@ private:
     void addSteps();
     void addStepSizes();
     void addSpeeds();
-    void step(bool forward);
+    void stepForward();
+    void goBack(Walk::Stride stride);
+    /// Returns whether a walk has taken the key.
+    bool walks(bool (Walk::*move)(Walk::Stride), Walk::Stride stride);
     void changeSpeed(double factor);
 
     Shell& m_shell;
@@ -80,6 +86,7 @@ private:
     bool m_readingPauses = true;
     std::vector<std::function<bool()>> m_gates;
     std::function<bool()> m_sequel;
+    std::vector<Walk*> m_walks;
 };
 
 }  // namespace zab

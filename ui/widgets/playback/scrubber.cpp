@@ -61,7 +61,6 @@ void Scrubber::followRun() {
     else if (progress.can.hasScript) listExperiments();
     else listMoments();
     if (m_stops != before || !m_stretches.empty()) update();
-    m_stretches.passHeldVotes();
     if (m_wanted && !m_shell.bench.feed.waits()) seek(std::exchange(m_wanted, std::nullopt).value_or(0));
 
     const QSignalBlocker notByUser(this);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/stretches.h"
 
+#include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/shown_result.h"
-#include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/experiment_words.h"
@@ -29,41 +29,17 @@ ViewKind viewOfTopic(Verdict::Topic topic) {
     return ViewKind::Overview;
 }
 
-/// Returns the index of the first question whose answer is in that stretch of the shown run.
-std::optional<int> questionAnsweredIn(const Stretch& stretch, const Stretches& stretches, const Shell& shell) {
-    if (!stretch.isOwn()) return std::nullopt;
-    const Stretch& next = stretches.own(stretch.number + 1);
-    const EventId end = &next == &stretch ? INT64_MAX : next.span.first;
-    const std::vector<OwnQuestion>& all = shell.part<QuestionWalk>().all();
-    const auto found = std::ranges::find_if(all, [&](const OwnQuestion& one) {
-        return one.answer && stretch.span.first <= one.answer->event && one.answer->event < end;
-    });
-    return found == all.end() ? std::nullopt : std::optional(static_cast<int>(found - all.begin()));
-}
-
 bool isHiddenFromClass(const Verdict* answer, const Shell& shell) {
     return answer && shell.mode.layout().isPresenting() && answer->step > shell.bench.feed.view()->step;
 }
 
 }  // namespace
 
-void Stretches::readResults() {
-    const Progress& progress = m_shell.progress();
-    const Trace& trace = m_shell.bench.feed.trace();
-    Source source{.branch = progress.branch.id,
-                  .start = progress.start.step,
-                  .bookmarks = progress.branch.bookmarks,
-                  .choices = progress.branch.choices};
-    if (const std::size_t end = trace.actions().end(); end > 0) source.lastAction = trace.actions()[end - 1];
-    if (const std::size_t end = trace.verdicts().end(); end > 0) source.lastVerdict = trace.verdicts()[end - 1];
-    if (std::exchange(m_source, source) != source) m_results = resultsOf(trace, source.start, progress.branch);
-}
-
 void Stretches::list() {
     const Progress& progress = m_shell.progress();
     const bool isSandbox = progress.start != RunPlace() && !progress.attempt && !progress.comparison;
     m_all.clear();
-    readResults();
+    m_results = m_shell.part<QuestionWalk>().results();
     for (const BranchInfo* run :
          isSandbox ? runsOfLecture(progress.branches, progress.branch) : std::vector{&progress.branch}) {
         if (run != &progress.branch) {
@@ -73,7 +49,7 @@ void Stretches::list() {
         m_startUp = static_cast<int>(m_all.size());
         const RunBeginning& beginning = m_shell.bench.feed.trace().beginning();
         m_all.push_back({{beginning.followsHistory() ? beginning.event + 1 : 0}});
-        for (const ResultSpan& span : m_results) m_all.push_back({span.events, m_all.back().number + 1});
+        for (const ResultSpan& span : m_results->spans) m_all.push_back({span.events, m_all.back().number + 1});
     }
 }
 
@@ -113,13 +89,23 @@ const BranchInfo* Stretches::runOf(const Stretch& stretch) const {
     return found == branches.end() ? nullptr : &*found;
 }
 
+const OwnQuestion* Stretches::questionOf(const Stretch& stretch) const {
+    if (!stretch.isOwn()) return nullptr;
+    const Stretch& next = own(stretch.number + 1);
+    const EventId end = &next == &stretch ? INT64_MAX : next.span.first;
+    for (const OwnQuestion& question : m_results->questions) {
+        const EventId first = question.results.empty() ? kNoEvent : question.results.front().verdict->event;
+        if (!question.text.empty() && stretch.span.first <= first && first < end) return &question;
+    }
+    return nullptr;
+}
+
 QString Stretches::wordsOf(const Stretch& stretch) const {
     if (const BranchInfo* run = runOf(stretch)) {
-        const QuestionOutline questions = questionOutlineOf(*run);
-        return questions.count > 0 ? QString::fromStdString(questions.first).simplified() : experimentLabel(*run);
+        const std::vector<StoredQuestion> questions = storedQuestionsOf(*run);
+        return questions.empty() ? experimentLabel(*run) : QString::fromStdString(questions.front().text).simplified();
     }
-    if (const std::optional<int> index = questionAnsweredIn(stretch, *this, m_shell))
-        return QString::fromStdString(m_shell.part<QuestionWalk>().all()[*index].text).simplified();
+    if (const OwnQuestion* question = questionOf(stretch)) return QString::fromStdString(question->text).simplified();
     return stretch.number > 0 ? resultLabel(resultOf(stretch).main(), m_shell.bench.feed.trace()) : tr("Startup");
 }
 
@@ -129,7 +115,7 @@ QString Stretches::numberOf(const Stretch& stretch) const {
 
 QString Stretches::label(const Stretch& stretch, double room, const QFontMetrics& metrics) const {
     const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= room; };
-    const QString number = m_all.size() > 2 ? numberOf(stretch) : QString();
+    const QString number = m_all.size() > 2 && m_results->questions.empty() ? numberOf(stretch) : QString();
     // Digits differ in width, and numbers of the same length should come and go together.
     const auto fitsAsDigits = [&fits](const QString& text) { return fits(QString(text.size(), QLatin1Char('0'))); };
     if (room < 3 * metrics.height()) {
@@ -145,7 +131,7 @@ QString Stretches::label(const Stretch& stretch, double room, const QFontMetrics
 
 QString Stretches::description(const Stretch& stretch) const {
     if (const BranchInfo* run = runOf(stretch))
-        return (questionOutlineOf(*run).count > 0 ? wordsOf(stretch) : branchName(*run)) + QLatin1Char('\n') +
+        return (hasOwnQuestions(*run) ? wordsOf(stretch) : branchName(*run)) + QLatin1Char('\n') +
                tr("Click to return to this ensemble and its experiments.");
     if (stretch.number == 0) return wordsOf(stretch);
     const Trace& trace = m_shell.bench.feed.trace();
@@ -168,7 +154,7 @@ QString Stretches::description(const Stretch& stretch) const {
 void Stretches::goTo(const Stretch& stretch) {
     forgetView();
     if (const BranchInfo* run = runOf(stretch)) {
-        if (m_shell.mode.layout().isPresenting() && questionOutlineOf(*run).count > 0)
+        if (m_shell.mode.layout().isPresenting() && hasOwnQuestions(*run))
             return m_shell.part<QuestionWalk>().goTo(*run, 0);
         return m_shell.documents.show(BranchInfo(*run));
     }
@@ -190,29 +176,13 @@ void Stretches::goToAnswer(const Stretch& stretch) {
     const Verdict* answer = stretch.isOwn() && stretch.number > 0 ? resultOf(stretch).main().verdict.get() : nullptr;
     const bool isShown = answer && m_shell.bench.feed.view()->subject.verdict == answer->event;
     auto& questions = m_shell.part<QuestionWalk>();
-    const std::optional<int> question = questionAnsweredIn(stretch, *this, m_shell);
-    if (question && (m_shell.mode.layout().isPresenting() || !answer || (isShown && !questions.isAtStart()))) {
-        forgetView();
-        return questions.goTo(m_shell.progress().branch, *question);
-    }
-    if (isShown && questions.goBackToAnswer()) return;
-    if (!answer || isShown || isHiddenFromClass(answer, m_shell)) return goTo(stretch);
-    const RunPlace place{answer->step, answer->time};
+    const bool isOnWall = isShown && !questions.isAtStart();
+    const OwnQuestion* question = questionOf(stretch);
     forgetView();
-    m_shell.bench.client.ask(SeekToPlace{place});
-    m_sought = place.step;
-}
-
-void Stretches::passHeldVotes() {
-    const TraceFeed& feed = m_shell.bench.feed;
-    if (!m_sought || feed.waits()) return;
-    const std::int64_t step = feed.view()->step;
-    if (std::exchange(m_sought, std::nullopt) != step || !feed.view()->holdsVerdict) return;
-    const auto& actions = feed.trace().actions();
-    const std::size_t next = feed.trace().actionsBefore(feed.trace().size());
-    if (next < actions.end() && actions[next].step == step) return;
-    m_shell.bench.client.ask(SeekTo{step + 1});
-    m_sought = step + 1;
+    if (question && (m_shell.mode.layout().isPresenting() || !answer || isOnWall))
+        questions.goTo(m_shell.progress().branch, question->start.step);
+    else if (!answer || isOnWall || isHiddenFromClass(answer, m_shell)) goTo(stretch);
+    else questions.goToResult(*answer);
 }
 
 ViewKind Stretches::followView() {

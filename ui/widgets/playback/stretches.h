@@ -2,8 +2,8 @@
 // The results as labeled stretches of the slider: what each says, where it lies, and where a click on it leads.
 #pragma once
 
-#include "engine/runs/playback/result_spans.h"
 #include "engine/simulator/lab/view_kind.h"
+#include "ui/widgets/playback/question_walk.h"
 
 #include <QCoreApplication>
 
@@ -53,18 +53,13 @@ public:
     /// Goes to its answer. It goes to its start instead if it has none, if that is shown already, or if the class is
     /// still to find it.
     void goToAnswer(const Stretch& stretch);
-    /// A result that is known during an election is told only after the votes, so goToAnswer() needs further steps.
-    void passHeldVotes();
     /// Goes to the next or previous stretch. Returns false if there is none.
     bool goToNeighbor(bool forward);
 
     /// The view for Auto. A stretch begins in the view that the one before it has left, so after goTo() the view
     /// of its result is shown instead, until one of its steps asks for another.
     ViewKind followView();
-    void forgetView() {
-        m_opened.reset();
-        m_sought.reset();
-    }
+    void forgetView() { m_opened.reset(); }
 
 private:
     struct Opened {
@@ -74,30 +69,20 @@ private:
         std::optional<ViewKind> inherited = {};  ///< known once the run has arrived there
     };
 
-    /// The list is asked for in every frame, so the results are read again only when one of these changes.
-    struct Source {
-        int branch = BranchInfo::kNone;
-        std::int64_t start = 0;
-        ActionMark lastAction = {};
-        std::shared_ptr<const Verdict> lastVerdict = {};
-        std::vector<Bookmark> bookmarks = {};
-        std::vector<ResultChoice> choices = {};
-        bool operator==(const Source&) const = default;
-    };
-
-    void readResults();
-    int resultCount() const { return static_cast<int>(m_results.size()); }
-    const ResultSpan& resultOf(const Stretch& stretch) const { return *(m_results.begin() + stretch.number - 1); }
+    int resultCount() const { return static_cast<int>(m_results->spans.size()); }
+    const ResultSpan& resultOf(const Stretch& stretch) const {
+        return *(m_results->spans.begin() + stretch.number - 1);
+    }
+    /// Returns the question whose first result is in that stretch, or nullptr.
+    const OwnQuestion* questionOf(const Stretch& stretch) const;
     const BranchInfo* runOf(const Stretch& stretch) const;
     QString wordsOf(const Stretch& stretch) const;
 
     Shell& m_shell;
     std::vector<Stretch> m_all;
     int m_startUp = 0;  ///< the place of the shown run's first stretch
-    std::vector<ResultSpan> m_results;
-    Source m_source;
+    std::shared_ptr<const QuestionWalk::Results> m_results;
     std::optional<Opened> m_opened;
-    std::optional<std::int64_t> m_sought;  ///< goToAnswer() is on its way to this step.
 };
 
 }  // namespace zab

@@ -10,10 +10,6 @@
 namespace zab {
 namespace {
 
-constexpr const char* kEditMessage = "edit";
-
-std::size_t actionCountOf(const Progress& progress) { return progress.actions ? progress.actions->size() : 0; }
-
 std::optional<TakenAction> undoableIn(const Progress& progress) {
     if (!progress.actions || progress.actions->empty() || progress.branch.tells) return std::nullopt;
     return progress.actions->back();
@@ -25,6 +21,11 @@ QString nameOfTaken(const TakenAction& action, const Shell& shell) {
     return words.size() > kLongestShown ? words.left(kLongestShown) + QChar(0x2026) : words;
 }
 
+void redoAction(Shell& shell) {
+    shell.bench.client.redo();
+    shell.part<EditHistory>().noteUndoneActions(-1);
+}
+
 void undoAction(Shell& shell) {
     const std::optional<TakenAction> action = undoableIn(shell.progress());
     const bool hasEdit =
@@ -32,6 +33,7 @@ void undoAction(Shell& shell) {
             return choice.isEdited() && choice.at.step > action->last.step;
         });
     shell.bench.client.undo();
+    shell.part<EditHistory>().noteUndoneActions(1);
     if (!hasEdit) return;
     const QString text = QCoreApplication::translate("Shell", "The result that you edited is kept in a pinned branch.");
     shell.messages.post({"sandbox", text, UserMessage::Level::Hint, UserMessage::Until::NextRequest});
@@ -52,52 +54,48 @@ void offerRunBeforeStartOver(Shell& shell) {
 
 }  // namespace
 
-LastEdit::LastEdit(Shell& shell) : QObject(&shell), m_shell(shell) {
-    connect(&shell.bench.client, &LabClient::runOpened, this, [&shell] { shell.messages.withdraw(kEditMessage); });
+EditHistory::EditHistory(Shell& shell) : QObject(&shell), m_shell(shell) {
     connect(&shell.bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
-        if (notice.kind == Notice::Kind::Done) m_undoneIn.reset();
+        if (notice.kind != Notice::Kind::Done) return;
+        m_done.clear();
+        m_undone.clear();
     });
 }
 
-void LastEdit::note(std::function<void()> undo, std::function<void()> redo) {
-    m_undo = std::move(undo);
-    m_redo = std::move(redo);
-    offerUndo();
+void EditHistory::note(Edit edit) {
+    m_done.push_back(std::move(edit));
+    m_undone.clear();
+    m_undoneActions = 0;
+    m_shell.refresh();
 }
 
-void LastEdit::offerUndo() {
-    m_undoneIn.reset();
-    m_shell.messages.post({kEditMessage,
-                           QCoreApplication::translate("Shell", "Your edit was applied."),
-                           UserMessage::Level::Hint,
-                           UserMessage::Until::NextRequest,
-                           {{QCoreApplication::translate("Shell", "Undo"), [this] { undo(); }}}});
-}
-
-bool LastEdit::canUndo() const { return m_shell.messages.find(kEditMessage) != nullptr; }
-
-void LastEdit::undo() {
-    m_undoneIn = m_shell.progress().branch;
-    m_actionCount = actionCountOf(m_shell.progress());
-    m_undo();
-    m_shell.messages.withdraw(kEditMessage);
-}
-
-// If actions have been undone since, Redo brings those back first. The script tells the branches of two documents
-// apart.
-bool LastEdit::canRedo() const {
+// The script tells the branches of two documents apart.
+bool EditHistory::isInReach(const Edit& edit) const {
     const Progress& progress = m_shell.progress();
-    return m_undoneIn && m_undoneIn->id == progress.branch.id && m_undoneIn->script == progress.branch.script &&
-           m_actionCount == actionCountOf(progress) && !m_shell.isOpening();
+    const auto isOfEdit = [&edit](const BranchInfo& one) {
+        return one.id == edit.shown.id && one.script == edit.shown.script;
+    };
+    if (m_shell.isOpening()) return false;
+    return isOfEdit(progress.branch) || (edit.isOfLecture && progress.start != RunPlace() && !progress.attempt &&
+                                         std::ranges::any_of(progress.branches, isOfEdit));
 }
 
-void LastEdit::redo() {
-    m_redo();
-    offerUndo();
+void EditHistory::undo() {
+    m_undone.push_back(std::move(m_done.back()));
+    m_done.pop_back();
+    m_undone.back().undo();
+    m_shell.refresh();
+}
+
+void EditHistory::redo() {
+    m_done.push_back(std::move(m_undone.back()));
+    m_undone.pop_back();
+    m_done.back().redo();
+    m_shell.refresh();
 }
 
 void addUndoActions(Shell& shell) {
-    auto* edit = new LastEdit(shell);
+    auto* edit = new EditHistory(shell);
     QObject::connect(&shell.bench.client, &LabClient::startedOver, &shell,
                      [&shell] { offerRunBeforeStartOver(shell); });
     // In a run that is only watched there is nothing to take back, so the keys step.
@@ -136,7 +134,7 @@ void addUndoActions(Shell& shell) {
                        .isEnabled = [=] { return isInRun() && (canRedo() || isWatched()); }},
                       [=, &shell] {
                           if (edit->canRedo()) edit->redo();
-                          else if (canRedo()) shell.bench.client.redo();
+                          else if (canRedo()) redoAction(shell);
                           else shell.actions.action("run.step").trigger();
                       });
 }

@@ -12,27 +12,33 @@ namespace zab {
 
 class Shell;
 
-/// The newest edit of a result. An edit is no action, so the engine's list of actions cannot undo or redo it.
-class LastEdit : public QObject {
+/// The edits since the last action. An edit is no action, so the engine's list of actions cannot undo or redo it.
+class EditHistory : public QObject {
     Q_OBJECT
 public:
-    explicit LastEdit(Shell& shell);
+    struct Edit {
+        std::function<void()> undo, redo;
+        BranchInfo shown;  ///< This branch is shown after the edit.
+        /// Such an edit can be undone from every example of the lecture. Any other needs its own branch.
+        bool isOfLecture = false;
+    };
 
-    /// Shows a message about the edit. While that is shown, Undo takes back the edit and leaves the last action alone.
-    void note(std::function<void()> undo, std::function<void()> redo);
-    bool canUndo() const;
+    explicit EditHistory(Shell& shell);
+
+    void note(Edit edit);
+    bool canUndo() const { return !m_done.empty() && isInReach(m_done.back()); }
     void undo();
-    /// An undone edit can be restored in its branch until the next action or edit.
-    bool canRedo() const;
+    /// If actions have been undone since the edit was, Redo brings those back first.
+    bool canRedo() const { return !m_undone.empty() && m_undoneActions == 0 && isInReach(m_undone.back()); }
     void redo();
+    void noteUndoneActions(int more) { m_undoneActions += m_undone.empty() ? 0 : more; }
 
 private:
-    void offerUndo();
+    bool isInReach(const Edit& edit) const;
 
     Shell& m_shell;
-    std::function<void()> m_undo, m_redo;
-    std::optional<BranchInfo> m_undoneIn;
-    std::size_t m_actionCount = 0;  ///< The branch had so many actions when the edit was undone.
+    std::vector<Edit> m_done, m_undone;
+    int m_undoneActions = 0;
 };
 
 void addUndoActions(Shell& shell);

@@ -3,6 +3,7 @@
 
 #include "engine/runs/document/result_choices.h"
 
+#include <QAction>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -45,6 +46,12 @@ QuestionDialog::QuestionDialog(const QString& question, bool offersResult, QWidg
 std::string QuestionDialog::question() const { return m_question->text().simplified().toStdString(); }
 
 bool QuestionDialog::isAboutResult() const { return m_aboutResult->isChecked(); }
+
+void QuestionDialog::offerToDismiss(QAction& dismiss) {
+    QPushButton* button = findChild<QDialogButtonBox*>()->addButton(dismiss.text(), QDialogButtonBox::RejectRole);
+    button->setToolTip(dismiss.toolTip());
+    connect(button, &QPushButton::clicked, &dismiss, &QAction::trigger);
+}
 
 void QuestionDialog::chooseResult() { m_aboutResult->setChecked(true); }
 

@@ -19,6 +19,8 @@ public:
     std::string question() const;
     bool isAboutResult() const;
     void chooseResult();
+    /// Adds a button that closes the dialog, and takes the earlier question off the wall.
+    void offerToDismiss(QAction& dismiss);
 
 private:
     QLineEdit* m_question;

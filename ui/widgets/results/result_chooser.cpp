@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/results/result_chooser.h"
 
+#include "engine/core/base/find.h"
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "ui/widgets/controls/room_font.h"
@@ -71,7 +72,14 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .menu = {"result", 10},
                        .button = {.label = QT_TRANSLATE_NOOP("Shell", "Your question…")},
                        .isEnabled = mayAsk},
-                      [this] { ask(false); });
+                      [this, &shell] { shell.part<QuestionWalk>().finishResult([this] { ask(false); }); });
+    shell.actions.add({.id = "lecture.dismiss",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Dismiss the question"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "What you do next is no longer part of its answer"),
+                       .keys = "Shift+X",
+                       .menu = {"result", 10},
+                       .isEnabled = [&shell] { return shell.part<QuestionWalk>().shown() != nullptr; }},
+                      [this] { dismiss(); });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
         m_isOpening = true;
         m_sent = m_sentToStore = std::nullopt;
@@ -146,21 +154,24 @@ void ResultChooser::showNextTopic() {
 void ResultChooser::edit() {
     if (!result() && m_shell.actions.action("lecture.ask").isEnabled()) return ask(isAtFirstElection());
     if (!requireResult()) return;
-    const SetChoice before{m_shell.progress().branch.id, stored()};
-    auto* editor = new ResultEditor(before.choice, computedWordsOf(m_shell.progress(), m_shell.bench.feed.trace()),
-                                    &m_shell.window);
-    connect(editor, &QDialog::accepted, this, [this, editor, before] { storeEdit(before, editor->choice()); });
+    BranchInfo run = m_shell.progress().branch;
+    putChoice(run.choices, stored());
+    auto* editor =
+        new ResultEditor(stored(), computedWordsOf(m_shell.progress(), m_shell.bench.feed.trace()), &m_shell.window);
+    connect(editor, &QDialog::accepted, this, [this, editor, run] { storeEdit(run, editor->choice()); });
     openOverWindow(*editor, m_shell);
 }
 
-void ResultChooser::storeEdit(const SetChoice& before, const ResultChoice& edited) {
-    const auto store = [this, id = before.id](const ResultChoice& choice) {
+void ResultChooser::storeEdit(const BranchInfo& run, const ResultChoice& edited) {
+    const ResultChoice before = choiceAt(edited.at, run.choices);
+    const auto store = [this, id = run.id](const ResultChoice& choice) {
         m_sent = m_sentToStore = choice;
         m_shell.bench.client.post(SetChoice{id, choice});
     };
     store(edited);
-    if (edited == before.choice) return;
-    m_shell.part<LastEdit>().note([store, before] { store(before.choice); }, [store, edited] { store(edited); });
+    if (edited == before) return;
+    m_shell.part<EditHistory>().note(
+        {[store, before] { store(before); }, [store, edited] { store(edited); }, run, true});
 }
 
 bool ResultChooser::isAtFirstElection() const {
@@ -181,41 +192,61 @@ void ResultChooser::ask(bool isAboutResult) {
     const OwnQuestion* old = questions.isAtStart() ? questions.shown() : nullptr;
     const RunPlace start = old ? old->start : here;
     std::optional<RunPlace> titled, answered;
-    if (old && old->isTitle) titled = placeOf(*old->answer);
+    if (old) titled = old->titled;
     if (result()) answered = result()->choice.at;
-    const std::string text = old ? old->text : textsAt(here.step, m_shell.progress().branch.bookmarks).question;
+    const BookmarkTexts texts = textsAt(here.step, m_shell.progress().branch.bookmarks);
+    std::string text = texts.asks() ? texts.question : std::string();
+    if (old) text = old->text;
     const bool offersResult = !old && (answered || isAtFirstElection());
     auto* dialog = new QuestionDialog(QString::fromStdString(text), offersResult, &m_shell.window);
     if (isAboutResult && offersResult) dialog->chooseResult();
+    if (questions.shown() && !old) dialog->offerToDismiss(m_shell.actions.action("lecture.dismiss"));
     connect(dialog, &QDialog::accepted, this, [this, dialog, start, titled, answered] {
         const std::optional<RunPlace> result = dialog->isAboutResult() ? answered : titled;
-        if (result) storeTitle(*result, dialog->question());
-        else storeQuestion(dialog->isAboutResult() ? m_shell.progress().start : start, dialog->question());
+        const RunPlace place = result.value_or(dialog->isAboutResult() ? m_shell.progress().start : start);
+        store(m_shell.progress().branch, {dialog->question(), place, result.has_value()});
     });
     openOverWindow(*dialog, m_shell);
 }
 
-void ResultChooser::storeTitle(RunPlace result, std::string title) {
-    const BranchInfo& branch = m_shell.progress().branch;
-    const SetChoice before{branch.id, choiceAt(result, branch.choices)};
-    ResultChoice edited = before.choice;
-    edited.title = std::move(title);
-    storeEdit(before, edited);
+// A question under which nothing has happened yet is removed instead.
+void ResultChooser::dismiss() {
+    const QuestionWalk& questions = m_shell.part<QuestionWalk>();
+    const ClusterView& view = *m_shell.bench.feed.view();
+    const OwnQuestion& question = *questions.shown();
+    StoredQuestion end{kNoQuestion, {view.step, view.now}};
+    if (questions.isAtStart()) end = {{}, question.titled.value_or(question.start), question.titled.has_value()};
+    else if (view.step >= question.end) return m_shell.actions.action("run.next").trigger();
+    store(m_shell.progress().branch, end);
 }
 
-void ResultChooser::storeQuestion(RunPlace place, std::string question) {
+void ResultChooser::reword(const BranchInfo& run, const StoredQuestion& question) {
+    auto* dialog = new QuestionDialog(QString::fromStdString(question.text), false, &m_shell.window);
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, run, question] { store(run, {dialog->question(), question.at, question.isTitle}); });
+    openOverWindow(*dialog, m_shell);
+}
+
+void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question) {
+    if (question.isTitle) {
+        ResultChoice edited = choiceAt(question.at, run.choices);
+        edited.title = question.text;
+        return storeEdit(run, edited);
+    }
     // The bookmark may have gained a note by the time that the edit is undone.
-    const auto store = [this, place](const std::string& text) {
-        const BookmarkTexts texts{textsAt(place.step, m_shell.progress().branch.bookmarks).note, text};
+    const auto put = [this, id = run.id, place = question.at](const std::string& text) {
+        const BranchInfo* now = findBy(m_shell.progress().branches, id, &BranchInfo::id);
+        if (!now) return;
+        const BookmarkTexts texts{textsAt(place.step, now->bookmarks).note, text};
+        if (id != m_shell.progress().branch.id) m_shell.documents.show(BranchInfo(*now));
         m_shell.part<QuestionWalk>().showNewQuestion();
         if (texts.isEmpty()) m_shell.bench.client.post(DropBookmark{place.step});
         else m_shell.bench.client.post(SetBookmark{bookmarkWith(place, texts)});
     };
-    const std::string before = textsAt(place.step, m_shell.progress().branch.bookmarks).question;
-    store(question);
-    if (question == before) return;
-    m_shell.part<LastEdit>().note([store, before] { store(before); },
-                                  [store, edited = std::move(question)] { store(edited); });
+    const std::string before = textsAt(question.at.step, run.bookmarks).question;
+    EditHistory::Edit edit{[put, before] { put(before); }, [put, text = question.text] { put(text); }, run, true};
+    edit.redo();
+    if (question.text != before) m_shell.part<EditHistory>().note(std::move(edit));
 }
 
 // A result keeps the view in which it first appeared, or to which the lecturer has switched there. Opening a document

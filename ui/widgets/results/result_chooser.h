@@ -9,7 +9,7 @@
 namespace zab {
 
 class Shell;
-struct SetChoice;
+struct StoredQuestion;
 
 class ResultChooser : public QObject {
     Q_OBJECT
@@ -26,6 +26,11 @@ public:
     /// This differs from the shown choice while the lecturer glances at a topic instead of their own answer.
     ResultChoice stored() const;
 
+    /// Asks for the new text of a question of that run.
+    void reword(const BranchInfo& run, const StoredQuestion& question);
+    /// An empty text removes the question.
+    void store(const BranchInfo& run, const StoredQuestion& question);
+
 private:
     bool requireResult();
     ResultChoice choice() const;
@@ -33,12 +38,11 @@ private:
     void show(std::string_view topic, std::string line = {});
     void showNextTopic();
     void edit();
-    void storeEdit(const SetChoice& before, const ResultChoice& edited);
+    void storeEdit(const BranchInfo& run, const ResultChoice& edited);
     /// Returns whether the run rests at the end of its first election, which is no experiment and has no title.
     bool isAtFirstElection() const;
     void ask(bool isAboutResult);
-    void storeTitle(RunPlace result, std::string title);
-    void storeQuestion(RunPlace place, std::string question);
+    void dismiss();
     void rememberView();
 
     Shell& m_shell;

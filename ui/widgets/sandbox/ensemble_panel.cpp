@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/ensemble_panel.h"
 
+#include "engine/teaching/situation/stored_situation.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
@@ -78,6 +79,12 @@ void EnsemblePanel::beginWithOneMore(int EnsemblePlan::* number) {
     if (number) ++(plan.*number);
     begin();
     m_form->setPlan(plan.bounded());
+}
+
+void EnsemblePanel::reopenTable() {
+    const std::optional<Situation> stored = situationAtStartOf(*m_bench.feed.progress().branch.script);
+    begin();
+    if (stored) m_form->setPlan(ensemblePlanOf(*stored));
 }
 
 void EnsemblePanel::begin() {

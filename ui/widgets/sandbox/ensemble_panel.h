@@ -25,6 +25,8 @@ public:
 
     /// Opens the panel on a new plan.
     void begin();
+    /// Opens the panel on the table of the shown ensemble.
+    void reopenTable();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

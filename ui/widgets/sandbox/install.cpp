@@ -135,6 +135,13 @@ void installSandbox(Shell& shell) {
                        .menu = {"file", 2},
                        .isOnViewMenu = true},
                       [ensemble] { ensemble->begin(); });
+    const auto hasTable = [&shell] { return shell.bench.feed.trace().beginning().followsHistory(); };
+    shell.actions.add({.id = "lecture.table",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Open this example's table…"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Starts another ensemble from the same numbers"),
+                       .menu = {"lecture", 13},
+                       .isEnabled = hasTable},
+                      [ensemble] { ensemble->reopenTable(); });
     if constexpr (platform::kHasSockets)
         shell.addPanel({.id = "gateway",
                         .title = QT_TRANSLATE_NOOP("Shell", "Real clients"),

@@ -182,7 +182,7 @@ QString resultTitle(const QString& number, const KeptResult& result, const Trace
 QString bookmarkWords(const Bookmark& bookmark) {
     const BookmarkTexts texts = textsOf(bookmark);
     QString note = QString::fromStdString(texts.note.value_or(std::string()));
-    if (texts.question.empty()) return note;
+    if (!texts.asks()) return note;
     if (!note.isEmpty()) note += QLatin1Char('\n');
     return note + QCoreApplication::translate("Branch", "Question: %1").arg(QString::fromStdString(texts.question));
 }

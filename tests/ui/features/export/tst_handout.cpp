@@ -120,14 +120,14 @@ class TestHandout : public ExportFixture {
     }
 
 private slots:
-    void aQuestionHasOnePictureAndItsOtherResultsAreLines() {
+    void aChosenAnswerHasThePictureAndOtherResultsAreLines() {
         const QByteArray text = contentOf(ZAB_SOURCE_DIR "/tests/compat/78a8a5af/choices.lab");
         Document document = std::get<Document>(parseDocument(text.toStdString(), "choices.lab"));
         const QString titled = withoutSpaces(textOn(handoutOf(document)));
-        for (const char* part :
-             {"2 questions about ZooKeeper", "Question 1: Who counts <b>ACKs</b>?", "Three of five",
-              "Experiment 2: S5 crashed", "Experiment 3a", "Question 2: Back again", "Experiment 3b"})
+        for (const char* part : {"2 questions about ZooKeeper", "Question 1: Who counts <b>ACKs</b>?", "Three of five",
+                                 "S5 crashed", "Question 2: Back again"})
             QVERIFY2(titled.contains(withoutSpaces(part)), part);
+        QVERIFY(!titled.contains("Experiment"));
         QCOMPARE(picturesOn(handoutOf(document)), 2);
 
         BranchInfo& sandbox = document.futures.back().info;
@@ -138,7 +138,19 @@ private slots:
         sandbox.bookmarks.push_back(bookmarkWith(document.futures.back().start, {"My note", "What %1 survives?"}));
         const QString asked = withoutSpaces(textOn(handoutOf(document)));
         QVERIFY(asked.contains("Question1:What%1survives?Mynote") && !asked.contains("[question]"));
-        QCOMPARE(picturesOn(handoutOf(document)), 1);
+        QCOMPARE(picturesOn(handoutOf(document)), 3);  // One has an answer of the lecturer's, and two have topics.
+    }
+
+    void resultsHaveTheSameWeightUntilOneIsChosen() {
+        const QByteArray text = contentOf(ZAB_SOURCE_DIR "/tests/ui/widgets/results/lectures/follower-then-leader.lab");
+        const std::vector<Picture> pages = handoutOf(std::get<Document>(parseDocument(text.toStdString(), "a.lab")));
+        QString bold;
+        for (const Picture& page : pages)
+            for (const ShapeGroup& group : page.groups)
+                for (const Shape& shape : group.shapes)
+                    if (shape.font == FontRole::Strong) bold += shape.text;
+        QVERIFY2(bold.contains("S5 keeps leading") && bold.contains("S1 took over"), qPrintable(bold));
+        QCOMPARE(picturesOn(pages), 3);  // The second question has the third.
     }
 
     void anOwnExampleGivesItsNumbersAndAnAbandonedOneIsLeftOut() {

@@ -1,92 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The class reads the lecturer's own question before its answer, and a clicker leads through a saved lecture.
 #include "engine/runs/document/bookmark_texts.h"
-#include "engine/runs/document/sandbox.h"
 #include "engine/runs/playback/own_questions.h"
 #include "tests/app/cli/export_fixture.h"
-#include "tests/ui/widgets/classroom/painted_text.h"
-#include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "tests/ui/widgets/results/own_questions_fixture.h"
 #include "ui/features/plans/ensemble_examples.h"
 #include "ui/widgets/classroom/class_picture.h"
-#include "ui/widgets/classroom/class_screens.h"
-#include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/playback/scrubber.h"
 
-#include <QDialog>
-#include <QLabel>
-#include <QLineEdit>
 #include <QSettings>
 
 using namespace zab;
 using namespace zab::tests;
 
-class TestOwnQuestions : public LectureFixture {
+class TestOwnQuestions : public OwnQuestionsFixture {
     Q_OBJECT
 
-    struct Screen {
-        QString question, caption;
-        bool operator==(const Screen&) const = default;
-    };
-
-    ClassWindow& wall() const { return *part<ClassScreens>().classWindow(); }
-    QString heading() const { return part<CaptionBar>().findChild<QLabel*>("captionHeading")->accessibleName(); }
-    Screen onWall() const {
-        const CaptionBar::ForClass words = part<CaptionBar>().forClass();
-        return {words.heading, words.caption};
-    }
-    void focusWindow() {
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        rest();
-    }
-    void present() {
-        part<ClassScreens>().choose({ScreenChoice::Kind::Window});
-        press(Qt::Key_F5);
-        wall().resize(1280, 720);
-        focusWindow();
-    }
-    void typeInDialog(const QString& text) {
-        QDialog* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-        QVERIFY(dialog);
-        dialog->findChild<QLineEdit*>()->setText(text);
-        QTest::keyClick(dialog->findChild<QLineEdit*>(), Qt::Key_Return);
-        focusWindow();
-    }
-    void ask(const QString& question) {
-        press(Qt::Key_Q, Qt::ShiftModifier);
-        typeInDialog(question);
-    }
-    void askAfterward(const QString& question) {
-        press(Qt::Key_E);
-        typeInDialog(question);
-    }
-    void crash(int server) {
-        execute({qPrintable(QString("crash S%1").arg(server))});
-        click("run.play");
-    }
-    void execute(std::initializer_list<const char*> lines) {
-        LabClient& client = shell().bench.client;
-        for (const char* line : lines) client.execute(*parseCommand(line, client.scenario()));
-        rest();
-    }
-    void slowDisksDown() { execute({"fsync S1 500ms", "fsync S2 500ms", "fsync S3 500ms"}); }
-    /// Opens an ensemble as version 1.2.0 set it up. Its servers are down unless `lines` start them before the caption.
-    void setUp(const std::string& lines) {
-        const std::string text = std::string("title \"") + kCustomEnsembleTitle + "\"\n" + lines;
-        shell().documents.openBeside(std::get<Script>(parseScript(text, "ensemble.lab")));
-        shell().bench.client.nextBeat();
-        shell().bench.client.post(MarkStart{});
-        rest();
-    }
-    void saveAndReopen() {
-        shell().documents.save(file());
-        rest();
-        dropWindow();
-        makeWindow();
-        QVERIFY(shell().documents.open(file()));
-        rest();
-    }
-    QString file() const { return m_files.filePath("lecture.lab"); }
     QStringList resultNumbers() const {
         QStringList numbers;
         for (const Stretch& stretch : part<Scrubber>().stretches().all())
@@ -162,8 +91,6 @@ class TestOwnQuestions : public LectureFixture {
         QVERIFY(!shell().documents.isModified());
     }
 
-    QTemporaryDir m_files;
-
 private slots:
     void init() { openSandbox(); }
     void cleanup() {
@@ -171,7 +98,7 @@ private slots:
         QSettings().clear();
     }
 
-    void aQuestionStaysUntilTheActionAfterItsAnswer() {
+    void aQuestionStaysUntilItIsDismissed() {
         present();
         click("lecture.ask");
         typeInDialog("Who takes over?");
@@ -181,11 +108,19 @@ private slots:
         QCOMPARE(heading(), "Who takes over?");
         crash(5);
         QVERIFY(PaintedText(wall()).contains("Who takes over?") && caption().contains("S4 took over"));
-        execute({"crash S4"});
-        QVERIFY(!PaintedText(wall()).contains("Who takes over?"));
-        click("run.play");
+        crash(4);
+        QVERIFY(PaintedText(wall()).contains("Who takes over?"));
+        const QString answer = caption();
+        press(Qt::Key_X, Qt::ShiftModifier);
+        QVERIFY(!PaintedText(wall()).contains("Who takes over?") && caption() == answer);
+        click("write");
         QCOMPARE(heading(), "");
         QCOMPARE(wall().findChild<ClassPicture*>()->size(), picture);
+        saveAndReopen();
+        QCOMPARE(heading(), "");
+        trigger("lecture.start");
+        for (int results = 0; results < 2; ++results) press(Qt::Key_PageDown);
+        QVERIFY(onWall() == Screen({"Who takes over?", answer}));
     }
 
     void aClickerGivesTheWholeLecture() { giveWithClicker(prepareLecture()); }
@@ -203,8 +138,7 @@ private slots:
         };
         const std::vector<std::vector<int>> powerClicks{{}, {1, 2}, {2}, {3}, {}, {}};
         std::vector<Screen> answers;
-        // In the first example, two servers start after the answer, which ends a question that was typed before.
-        for (std::size_t i = isTypedBefore ? 1 : 0; i < powerClicks.size(); ++i) {
+        for (std::size_t i = 0; i < powerClicks.size(); ++i) {
             const QString question = textbookExamples()[i].title + '?';
             trigger("sandbox.setUp");
             click("examples");
@@ -219,7 +153,7 @@ private slots:
                 playOn();
             }
             if (!isTypedBefore) askAfterward(question);
-            QVERIFY(i == 3 || heading() == question);
+            QCOMPARE(heading(), question);
             answers.push_back({question, caption()});
         }
         giveWithClicker(answers);
@@ -310,8 +244,9 @@ private slots:
         trigger("lecture.start");
         ask("Who takes over?");
         const auto copiesOf = [this](const std::string& question) {
-            return std::ranges::count(progress().branches, question,
-                                      [](const BranchInfo& one) { return questionOutlineOf(one).first; });
+            return std::ranges::count_if(progress().branches, [&question](const BranchInfo& one) {
+                return std::ranges::count(storedQuestionsOf(one), question, &StoredQuestion::text) > 0;
+            });
         };
         QCOMPARE(copiesOf("Who takes over?"), 2);
         ask({});
@@ -341,7 +276,7 @@ private slots:
         ask("Is it kept?");
         const int ensemble = progress().branch.id;
         const std::int64_t written = view().step;
-        for (int i = 0; i < 3; ++i) press(Qt::Key_PageUp);
+        for (int i = 0; i < 3; ++i) press(Qt::Key_Left);
         QVERIFY(progress().branch.id == ensemble && view().step < written);
     }
 

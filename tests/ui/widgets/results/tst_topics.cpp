@@ -229,6 +229,8 @@ private slots:
         edit("Kept?", "A mistake");
         trigger("undo");
         QCOMPARE(caption(), "It is.");
+        clickPower(1);  // An edit that is older than an action is no longer undone by itself.
+        trigger("undo");
         const QString before = exported();
         trigger("undo");
         QVERIFY(message("sandbox").contains("pinned branch") && progress().branch.choices.empty());

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/branches/lecture_list.h"
+
+#include "engine/core/base/find.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/playback/question_walk.h"
+#include "ui/widgets/playback/undo_actions.h"
+#include "ui/widgets/results/result_chooser.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QListWidget>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace zab {
+
+LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget), m_edit(new FrameButton) {
+    addActions();
+    m_list->setWordWrap(true);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setFocusPolicy(Qt::TabFocus);  // A click must not take the stepping keys away from the run.
+    m_list->setContextMenuPolicy(Qt::CustomContextMenu);
+    QMenu& menu = shell.actions.menu("lecture");
+    m_edit->setObjectName(QStringLiteral("editLecture"));
+    m_edit->setMenu(&menu);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->addWidget(m_list, 1);
+    row->addWidget(m_edit, 0, Qt::AlignTop);
+
+    const auto goToRow = [this](const QListWidgetItem* item) {
+        const QVariant index = item->data(Qt::UserRole);
+        if (!index.isValid()) return;
+        const Row chosen = m_rows.at(index.toUInt());
+        m_shell.part<QuestionWalk>().goTo(runOf(chosen), chosen.question.step());
+    };
+    connect(m_list, &QListWidget::itemPressed, this, goToRow);
+    connect(m_list, &QListWidget::itemActivated, this, goToRow);
+    connect(m_list, &QWidget::customContextMenuRequested, this,
+            [this, &menu](QPoint place) { menu.popup(m_list->viewport()->mapToGlobal(place)); });
+    connect(&shell, &Shell::refreshed, this, &LectureList::follow);
+    // The list would show the class every question in advance.
+    connect(&shell.mode, &WindowMode::changed, this, [this, presented = false]() mutable {
+        const bool presents = m_shell.mode.layout().isPresenting();
+        if (!std::exchange(presented, presents) && presents && !m_rows.empty()) m_shell.hide("future");
+    });
+    hide();
+}
+
+void LectureList::addActions() {
+    const auto add = [this](const char* id, Text label, int rank, Predicate isEnabled, std::function<void()> run) {
+        m_shell.actions.add(
+            {.id = id, .label = std::move(label), .menu = {"lecture", rank}, .isEnabled = std::move(isEnabled)},
+            std::move(run));
+    };
+    const auto hasQuestion = [this] { return current() != nullptr; };
+    const auto isExample = [this] { return current() && ensembleIdOf(runOf(*current())) != BranchInfo::kLesson; };
+    m_shell.actions.addMenu({"lecture", QT_TRANSLATE_NOOP("Shell", "Edit your lecture"), {"result", 12}});
+    add("lecture.reword", QT_TRANSLATE_NOOP("Shell", "Reword this question…"), 1, hasQuestion,
+        [this] { m_shell.part<ResultChooser>().reword(runOf(*current()), current()->question); });
+    add("lecture.remove", QT_TRANSLATE_NOOP("Shell", "Remove this question"), 2, hasQuestion, [this] {
+        const StoredQuestion& question = current()->question;
+        m_shell.part<ResultChooser>().store(runOf(*current()), {{}, question.at, question.isTitle});
+    });
+    add(
+        "lecture.earlier", QT_TRANSLATE_NOOP("Shell", "Move this example up"), 11,
+        [=, this] { return isExample() && neighbor(-1); }, [this] { moveExample(-1); });
+    add(
+        "lecture.later", QT_TRANSLATE_NOOP("Shell", "Move this example down"), 12,
+        [=, this] { return isExample() && neighbor(1); }, [this] { moveExample(1); });
+    add("lecture.delete", QT_TRANSLATE_NOOP("Shell", "Delete this example"), 21, isExample,
+        [this] { deleteExample(); });
+}
+
+void LectureList::follow() {
+    if (m_shell.isOpening()) return;
+    std::vector<Row> rows;
+    for (const BranchInfo* run : m_shell.part<QuestionWalk>().examples())
+        for (StoredQuestion& question : storedQuestionsOf(*run)) rows.push_back({run->id, std::move(question)});
+    if (rows != m_rows) {
+        m_rows = std::move(rows);
+        showRows();
+    }
+    const Row* row = current();
+    for (int i = 0; i < m_list->count(); ++i) {
+        QListWidgetItem* item = m_list->item(i);
+        const QVariant index = item->data(Qt::UserRole);
+        if (!index.isValid() || &m_rows.at(index.toUInt()) != row || item->isSelected() || m_list->hasFocus()) continue;
+        m_list->setCurrentItem(item);
+    }
+    if (!row) m_list->clearSelection();
+}
+
+void LectureList::showRows() {
+    setVisible(!m_rows.empty());
+    m_edit->setText(tr("Edit, move, or delete"));
+    m_list->setAccessibleName(tr("Your questions"));
+    m_list->clear();
+    int examples = 0;
+    for (uint i = 0; i < m_rows.size(); ++i) {
+        if (i == 0 || m_rows[i].run != m_rows[i - 1].run) {
+            auto* heading = new QListWidgetItem(tr("Example %1").arg(++examples), m_list);
+            heading->setFlags(Qt::NoItemFlags);
+        }
+        const QString text = QString::fromStdString(m_rows[i].question.text).simplified();
+        auto* item = new QListWidgetItem(QStringLiteral("%1. %2").arg(QString::number(i + 1), text), m_list);
+        item->setData(Qt::UserRole, i);
+    }
+}
+
+void LectureList::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) showRows();
+    QWidget::changeEvent(event);
+}
+
+const LectureList::Row* LectureList::current() const {
+    const Progress& progress = m_shell.progress();
+    if (m_rows.empty() || m_shell.isOpening()) return nullptr;
+    const int run = preparedRunOf(progress.branch, progress.branches).id;
+    const OwnQuestion* shown = m_shell.part<QuestionWalk>().shown();
+    std::int64_t step = m_shell.bench.feed.view()->step;
+    if (shown) step = shown->titled ? shown->titled->step - 1 : shown->start.step;
+    const Row* found = nullptr;
+    for (const Row& row : m_rows)
+        if (row.run == run && (!found || row.question.step() <= step)) found = &row;
+    return found;
+}
+
+const BranchInfo& LectureList::runOf(const Row& row) const {
+    const BranchInfo* run = findBy(m_shell.progress().branches, row.run, &BranchInfo::id);
+    ZAB_CHECK(run != nullptr);
+    return *run;
+}
+
+const BranchInfo* LectureList::neighbor(int distance) const {
+    const std::vector<const BranchInfo*> examples = m_shell.part<QuestionWalk>().examples();
+    const auto own = std::ranges::find(examples, current()->run, &BranchInfo::id);
+    const std::ptrdiff_t place = own - examples.begin() + distance;
+    return place >= 0 && place < std::ssize(examples) ? *(examples.begin() + place) : nullptr;
+}
+
+int LectureList::ensembleIdOf(const BranchInfo& run) const { return ensembleOf(run, m_shell.progress().branches).id; }
+
+void LectureList::moveExample(int distance) {
+    const SwapEnsembles request{ensembleIdOf(runOf(*current())), ensembleIdOf(*neighbor(distance))};
+    const auto swap = [this, request] { m_shell.bench.client.post(request); };
+    swap();
+    m_shell.part<EditHistory>().note({swap, swap, m_shell.progress().branch, true});
+}
+
+void LectureList::deleteExample() {
+    const BranchInfo run = runOf(*current());
+    const BranchInfo* beside = neighbor(1) ? neighbor(1) : neighbor(-1);
+    const BranchInfo next = beside ? *beside : m_shell.progress().branches.front();
+    const int ensemble = ensembleIdOf(run);
+    const auto remove = [this, next, ensemble] {
+        m_shell.documents.show(next);
+        m_shell.bench.client.post(RemoveEnsemble{ensemble});
+    };
+    const auto restore = [this, run, ensemble] {
+        m_shell.bench.client.post(RestoreEnsemble{ensemble});
+        m_shell.documents.show(run);
+    };
+    remove();
+    m_shell.part<EditHistory>().note({restore, remove, next, true});
+    QAction& undo = m_shell.actions.action("undo");
+    m_shell.messages.post({"deleted",
+                           tr("The example was deleted."),
+                           UserMessage::Level::Hint,
+                           UserMessage::Until::NextRequest,
+                           {{QCoreApplication::translate("Shell", "Undo"), [&undo] { undo.trigger(); }}}});
+}
+
+}  // namespace zab
