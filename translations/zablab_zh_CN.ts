@@ -8259,6 +8259,10 @@
         <source>The leader sends the missing writes (DIFF), or the whole tree if there are too many (SNAP). Any writes that the leader doesn&apos;t have are removed, by truncating the log (TRUNC). But if the leader has already committed writes of a later epoch, it sends a SNAP instead.</source>
         <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC）。但如果 leader 已经提交了更晚 epoch 的写入，就改用 SNAP。</translation>
     </message>
+    <message>
+        <source>All claims of this section are right for ZooKeeper 3.8.</source>
+        <translation>这一节的说法对 ZooKeeper 3.8 都是正确的。</translation>
+    </message>
 </context>
 <context>
     <name>Headless</name>
@@ -26568,6 +26572,18 @@ Screenshots: %1, saved in %2</source>
         <translation>删除这个例子</translation>
     </message>
     <message>
+        <source>Teach the note</source>
+        <translation>讲这份笔记</translation>
+    </message>
+    <message>
+        <source>The whole study note</source>
+        <translation>整份学习笔记</translation>
+    </message>
+    <message>
+        <source>Next leads through each claim, its run, and its verdict</source>
+        <translation>只用“下一步”，依次看每条说法、演示过程和结论</translation>
+    </message>
+    <message>
         <source>Step back, even at a question</source>
         <translation>后退一步，在题目处也只退一步</translation>
     </message>
@@ -39430,6 +39446,30 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>In other words, a popular study note says this. Is it right?</source>
         <translation>一份流传很广的学习笔记表达了这个意思。对吗？</translation>
     </message>
+    <message>
+        <source>interview</source>
+        <translation>面试题</translation>
+    </message>
+    <message>
+        <source>Teach the note</source>
+        <translation>讲这份笔记</translation>
+    </message>
+    <message>
+        <source>What the list shows</source>
+        <translation>列表内容</translation>
+    </message>
+    <message>
+        <source>Everything</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Claims of the note</source>
+        <translation>笔记中的说法</translation>
+    </message>
+    <message>
+        <source>Interview questions</source>
+        <translation>面试题</translation>
+    </message>
 </context>
 <context>
     <name>zab::GuideRun</name>
@@ -39581,8 +39621,12 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>已掌握技能（连对 3 题）：%1 / %2</translation>
     </message>
     <message>
-        <source>Check your notes and interview answers against a simulation</source>
-        <translation>用模拟检验你的笔记和面试题答案</translation>
+        <source>Teach the note</source>
+        <translation>讲这份笔记</translation>
+    </message>
+    <message>
+        <source>Check a note, or an interview answer</source>
+        <translation>检验笔记和面试题的答案</translation>
     </message>
 </context>
 <context>
@@ -40254,6 +40298,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>This link is damaged: its seed must be a number from 1 to %1.</source>
         <translation>链接已损坏：种子必须是 1 到 %1 之间的数字。</translation>
     </message>
+    <message>
+        <source>This link is damaged: its section must be a number from 1 to %1.</source>
+        <translation>链接已损坏：section 必须是 1 到 %1 之间的数字。</translation>
+    </message>
 </context>
 <context>
     <name>zab::LivePicture</name>
@@ -40315,6 +40363,13 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Contents</source>
         <translation>目录</translation>
+    </message>
+</context>
+<context>
+    <name>zab::NoteWalk</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2 条）</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <utility>
 
 namespace zab {
@@ -40,9 +41,14 @@ QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const QSt
                     QCoreApplication::translate("Guide", "Write instead:"), guideWords(grade.correction), link);
 }
 
+bool needsNoChange(const ClaimGrade& grade) { return grade.truth == Truth::Right && !grade.lacksCondition; }
+
 QString introductionOfCorrections(const CorrectionsOptions& options) {
+    const auto isRight = [](const GuideEntry* claim) { return claim->grade && needsNoChange(*claim->grade); };
+    if (options.section && std::ranges::all_of(claimsOfNote(options.section), isRight))
+        return QCoreApplication::translate("Guide", "All claims of this section are right for ZooKeeper 3.8.");
     return paragraphText(
-               {options.hasRightClaims
+               {options.hasRightClaims || options.section
                     ? QCoreApplication::translate(
                           "Guide", "Only the faulty words are crossed out. The rest is right for ZooKeeper 3.8.")
                     : QCoreApplication::translate(
@@ -82,12 +88,11 @@ QString correctionsMarkdown(const CorrectionsOptions& options) {
     QStringList links;
     std::optional<GuideTopic> topic;
     for (const GuideEntry& claim : guideEntries()) {
-        if (!claim.grade) continue;
-        const bool needsNoChange = claim.grade->truth == Truth::Right && !claim.grade->lacksCondition;
-        if (needsNoChange && !options.hasRightClaims) continue;
+        if (!claim.grade || claim.topic != options.section.value_or(claim.topic)) continue;
+        if (needsNoChange(*claim.grade) && !options.hasRightClaims) continue;
         if (std::exchange(topic, claim.topic) != claim.topic)
             text += QStringLiteral("\n## %1\n\n").arg(guideTopicTitle(claim.topic));
-        if (needsNoChange) {
+        if (needsNoChange(*claim.grade)) {
             text += statementOf(claim, *claim.grade);
             continue;
         }

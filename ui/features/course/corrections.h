@@ -16,6 +16,7 @@ struct CorrectionsOptions {
     /// Paper cannot be clicked, so the links are numbered, and written out at the end. Each has a cell of its own,
     /// because a link that is wrapped cannot be pasted.
     bool listsLinks = false;
+    std::optional<GuideTopic> section = {};  ///< By default, the page covers the whole note.
 };
 
 QString correctionsTitle(bool hasRightClaims);

@@ -50,6 +50,20 @@ std::span<const GuideEntry> guideEntries() {
     return entries;
 }
 
+std::vector<GuideTopic> sectionsOfNote() {
+    std::vector<GuideTopic> sections;
+    for (const GuideEntry* claim : claimsOfNote({}))
+        if (sections.empty() || sections.back() != claim->topic) sections.push_back(claim->topic);
+    return sections;
+}
+
+std::vector<const GuideEntry*> claimsOfNote(std::optional<GuideTopic> section) {
+    std::vector<const GuideEntry*> claims;
+    for (const GuideEntry& entry : guideEntries())
+        if (entry.grade && entry.topic == section.value_or(entry.topic)) claims.push_back(&entry);
+    return claims;
+}
+
 const GuideEntry* guideEntryNamed(const QString& id) {
     const auto found =
         std::ranges::find_if(guideEntries(), [&id](const GuideEntry& e) { return id == QLatin1String(e.id); });

@@ -75,6 +75,10 @@ std::span<const GuideEntry> guideQuestions();
 
 /// Topic by topic, the claims first. The entries live as long as the program.
 std::span<const GuideEntry> guideEntries();
+/// The topics that the study note has, in its order.
+std::vector<GuideTopic> sectionsOfNote();
+/// The claims of that section, or of the whole note, in its order.
+std::vector<const GuideEntry*> claimsOfNote(std::optional<GuideTopic> section);
 /// nullptr for an unknown id.
 const GuideEntry* guideEntryNamed(const QString& id);
 

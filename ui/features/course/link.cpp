@@ -39,6 +39,7 @@ public:
     }
 
     [[nodiscard]] LinkTarget read() const {
+        if (item("guide") == QLatin1String("note")) return readNote();
         if (m_items.hasQueryItem(QStringLiteral("guide"))) {
             if (const GuideEntry* entry = guideEntryNamed(item("guide")))
                 return GuideLink{entry, m_items.hasQueryItem(QStringLiteral("run"))};
@@ -62,6 +63,14 @@ public:
     }
 
 private:
+    [[nodiscard]] LinkTarget readNote() const {
+        if (item("section").isEmpty()) return NoteLink();
+        const std::vector<GuideTopic> sections = sectionsOfNote();
+        const uint number = item("section").toUInt();
+        if (number >= 1 && number <= sections.size()) return NoteLink{sections[number - 1]};
+        return tr("This link is damaged: its section must be a number from 1 to %1.").arg(sections.size());
+    }
+
     [[nodiscard]] LinkTarget readProblem() const {
         const std::optional<Skill> skill = skillNamed(item("problem").toLower().toStdString());
         if (!skill) return tr("This link is damaged or out of date: there is no skill “%1”.").arg(item("problem"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Links to ZabLab in a browser. Only what follows the '#' counts, so the desktop app opens them too:
-// "#lesson=9&step=3&view=logs", "#challenge=two-leaders", "#guide=old-leader", "#problem=election&seed=7", or "#zab1:…"
-// with a share code.
+// "#lesson=9&step=3&view=logs", "#challenge=two-leaders", "#guide=old-leader", "#guide=note&section=4",
+// "#problem=election&seed=7", or "#zab1:…" with a share code.
 #pragma once
 
 #include "engine/runs/document/moment.h"
@@ -23,7 +23,11 @@ struct GuideLink {
     bool opensRun = false;  ///< The link ends in "&run", and skips the entry's page.
 };
 
-using LinkTarget = std::variant<ScriptLink, GuideLink, ProblemName, SharedMoment, QString>;
+struct NoteLink {
+    std::optional<GuideTopic> section = {};  ///< Without one, the walk covers the whole note.
+};
+
+using LinkTarget = std::variant<ScriptLink, GuideLink, NoteLink, ProblemName, SharedMoment, QString>;
 
 /// The text has a link or a share code, which may be damaged.
 bool hasLink(const QString& text);

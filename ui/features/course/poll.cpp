@@ -11,9 +11,19 @@ namespace zab {
 Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
     : QObject(parent), m_client(client), m_feed(feed) {
     static_assert(kMostOptions == Option::kMost);
-    connect(&feed, &TraceFeed::batchArrived, this, [this, &feed] { follow(feed.progress().asking); });
-    connect(&client, &LabClient::runOpened, this, [this] { follow({}); });
+    connect(&feed, &TraceFeed::batchArrived, this,
+            [this, &feed] { follow(m_claim ? m_claim->asking : feed.progress().asking); });
+    connect(&client, &LabClient::runOpened, this, [this] {
+        m_claim.reset();
+        follow({});
+    });
     connect(&client, &LabClient::startedOver, this, [this] { m_tallies.clear(); });
+}
+
+void Poll::setClaim(const std::optional<Claim>& claim) {
+    if (!claim && !m_claim) return;
+    m_claim = claim;
+    follow(claim ? claim->asking : m_feed.progress().asking);
 }
 
 void Poll::follow(const std::optional<Asking>& asking) {
@@ -63,7 +73,7 @@ void Poll::voteAgain() {
 void Poll::noteVotes() {
     std::vector<int> counts(question()->choices.size());
     for (std::size_t i = 0; i < counts.size(); ++i) counts[i] = votes(i);
-    m_client.post(SetVotes{m_feed.progress().branch.id, question()->askedStep, std::move(counts)});
+    if (!m_claim) m_client.post(SetVotes{m_feed.progress().branch.id, question()->askedStep, std::move(counts)});
     emit changed();
 }
 

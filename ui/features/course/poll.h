@@ -21,7 +21,18 @@ public:
     static constexpr int kMostHands = 9999;
     static constexpr std::size_t kMostOptions = 6;
 
+    /// A claim of the study note is a question that its run does not ask. Its votes are not kept in the document.
+    struct Claim {
+        Asking asking;
+        std::optional<std::size_t> alsoAccepted = {};
+    };
+
     Poll(LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
+
+    void setClaim(const std::optional<Claim>& claim);
+    bool isOfClaim() const { return m_claim.has_value(); }
+    /// The option is not the right one, but it can be defended.
+    bool isAlsoAccepted(std::size_t option) const { return m_claim && m_claim->alsoAccepted == option; }
 
     /// Returns the current question, from its `ask` to its reveal. Otherwise it is nullptr, and the functions below
     /// mean nothing.
@@ -64,6 +75,7 @@ private:
     LabClient& m_client;
     const TraceFeed& m_feed;
     std::optional<Asking> m_asking;
+    std::optional<Claim> m_claim;
     std::map<std::weak_ptr<const Question>, Tally, std::owner_less<>> m_tallies;
     Tally m_none;
     Tally* m_tally = &m_none;

@@ -16,14 +16,17 @@
 #include <QClipboard>
 #include <QDialogButtonBox>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTextBrowser>
 
 namespace zab {
 
-CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
+CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme, std::optional<GuideTopic> section)
     : QDialog(&window),
+      m_section(section),
       m_hasRightClaims(new QCheckBox(tr("Add the right claims, to make a summary of ZooKeeper"))),
       m_page(new QTextBrowser),
       m_status(new QLabel) {
@@ -31,6 +34,7 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
     setWindowTitle(tr("Corrections"));
     showToClass(*m_page);
     m_page->setOpenLinks(false);
+    m_page->installEventFilter(this);
     m_page->setAccessibleName(windowTitle());
     m_page->document()->setDocumentMargin(12);
     m_status->setWordWrap(true);
@@ -64,11 +68,21 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
         }
     });
     showPage();
+    m_page->setFocus();
     resize((QSize(54, 42) * fontMetrics().height()).boundedTo(window.size() * 0.96));
 }
 
+// A clicker pages through the corrections, and from their top back to the last verdict.
+bool CorrectionsDialog::eventFilter(QObject* watched, QEvent* event) {
+    const bool goesBack = event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_PageUp;
+    if (!goesBack || m_page->verticalScrollBar()->value() > 0) return QDialog::eventFilter(watched, event);
+    reject();
+    return true;
+}
+
 QString CorrectionsDialog::markdown(bool isForPaper) const {
-    CorrectionsOptions options{.hasRightClaims = m_hasRightClaims->isChecked(), .listsLinks = isForPaper};
+    CorrectionsOptions options{
+        .hasRightClaims = m_hasRightClaims->isChecked(), .listsLinks = isForPaper, .section = m_section};
     if constexpr (platform::kIsBrowser)  // only there does ZabLab have an address
         options.targetOf = [address = platform::page::call("address").toString()](const GuideEntry& claim) {
             return address + guideLinkOf(claim);

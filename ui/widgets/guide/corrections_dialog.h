@@ -19,16 +19,20 @@ class CorrectionsDialog : public QDialog {
     Q_OBJECT
 
 public:
-    CorrectionsDialog(QWidget& window, const Theme& theme);
+    CorrectionsDialog(QWidget& window, const Theme& theme, std::optional<GuideTopic> section);
 
     void savePdf(const QString& path);
 
 signals:
     void runWanted(const zab::GuideEntry* claim);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     QString markdown(bool isForPaper = false) const;
 
+    std::optional<GuideTopic> m_section;
     QCheckBox* m_hasRightClaims;
     QTextBrowser* m_page;
     QLabel* m_status;

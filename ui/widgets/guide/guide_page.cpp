@@ -10,9 +10,11 @@
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/guide/corrections_dialog.h"
 #include "ui/widgets/guide/guide_run.h"
+#include "ui/widgets/guide/note_walk.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -24,10 +26,18 @@
 namespace zab {
 namespace {
 
+/// The values are the rows of the list's filter.
+enum class ListedKinds : std::uint8_t { All = 0, Claims = 1, Questions = 2 };
+
 /// nullptr for the heading of a topic.
 const GuideEntry* guideEntryOf(const QTreeWidgetItem* row) {
     const QVariant index = row ? row->data(0, Qt::UserRole) : QVariant();
     return index.isValid() ? &guideEntries()[index.toUInt()] : nullptr;
+}
+
+bool isListed(const GuideEntry& entry, const QComboBox& kinds) {
+    const auto listed = static_cast<ListedKinds>(kinds.currentIndex());
+    return listed != (entry.grade ? ListedKinds::Questions : ListedKinds::Claims);
 }
 
 QColor truthColor(Truth truth, const Theme& theme) {
@@ -42,7 +52,8 @@ QTreeWidgetItem* guideRow(const GuideEntry& entry, bool isOpen, const Theme& the
     row->setToolTip(0, QStringLiteral("<p>%1</p>").arg(row->text(0).toHtmlEscaped()));
     row->setForeground(1, theme.color(Ink::TextSoft));
     if (!entry.grade) {
-        if (entry.verdict != UsualAnswer::Unremarkable) row->setText(1, GuidePage::tr("often missed"));
+        const bool isOftenMissed = entry.verdict != UsualAnswer::Unremarkable;
+        row->setText(1, isOftenMissed ? GuidePage::tr("often missed") : GuidePage::tr("interview"));
     } else if (isOpen) {
         row->setText(1, GuidePage::tr("Right or wrong?"));
     } else {
@@ -68,7 +79,7 @@ QTreeWidgetItem* guideHeading(GuideTopic topic, const Theme& theme) {
     return row;
 }
 
-QString guideEntryHtml(const GuideEntry& entry, bool isOpen, const QString& run, const Theme& theme) {
+QString guideEntryHtml(const GuideEntry& entry, bool isOpen, bool isForClass, const QString& run, const Theme& theme) {
     const auto paragraph = [](const QString& text, const QColor& color, const char* form) {
         return QStringLiteral("<p style='color: %1'>%2</p>")
             .arg(color.name(), QString::fromLatin1(form).arg(text.toHtmlEscaped()));
@@ -78,7 +89,7 @@ QString guideEntryHtml(const GuideEntry& entry, bool isOpen, const QString& run,
                    paragraph(guideWords(entry.question), plain, "<big><b>%1</b></big>");
     if (isOpen) {
         html += paragraph(GuidePage::tr("In other words, a popular study note says this. Is it right?"), plain, "%1");
-        if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry))
+        if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry); said && !isForClass)
             html += paragraph(GuidePage::tr("This claim has changed since you answered “%1”.").arg(truthWord(*said)),
                               plain, "%1");
         return html + paragraph(gradingRule(), soft, "%1");
@@ -101,20 +112,23 @@ QString guideEntryHtml(const GuideEntry& entry, bool isOpen, const QString& run,
     return html + paragraph(run, soft, "%1");
 }
 
-QString judgedClaimsText() {
+QString judgedClaimsText(bool isForClass) {
     const int right = StudyRecord::countClaims(StudyRecord::Result::Right);
     const int judged = right + StudyRecord::countClaims(StudyRecord::Result::Wrong);
     const std::size_t all = guideClaims().size();
-    if (judged == 0) return GuidePage::tr("%1 claims to check, and the questions that interviews ask").arg(all);
+    if (judged == 0 || isForClass)
+        return GuidePage::tr("%1 claims to check, and the questions that interviews ask").arg(all);
     return GuidePage::tr("Claims checked: %1 of %2. You got %3 right.").arg(judged).arg(all).arg(right);
 }
 
 }  // namespace
 
-GuidePage::GuidePage(Shell& shell) : m_shell(shell), m_run(new GuideRun(shell, this)) {
+GuidePage::GuidePage(Shell& shell)
+    : m_shell(shell), m_run(new GuideRun(shell, this)), m_walk(new NoteWalk(shell, *m_run)) {
     setProperty("keyboardPart", true);
     connect(m_run, &GuideRun::entryWanted, this, &GuidePage::open);
     connect(m_run, &GuideRun::nextClaimWanted, this, &GuidePage::openNextClaim);
+    connect(m_walk, &NoteWalk::ended, this, &GuidePage::showCorrections);
     connect(&shell.bench.appearance, &Appearance::themeChanged, this, &GuidePage::dress);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, &GuidePage::dress);
     connect(&shell.mode, &WindowMode::changed, this, [this] {
@@ -151,7 +165,18 @@ void GuidePage::build() {
     head->addWidget(m_title);
     head->addWidget(m_count, 1);
     head->addWidget(m_corrections = new FrameButton);
+    m_teach = (new FrameButton)->asPrimary();
+    m_teach->setObjectName(QStringLiteral("guideTeach"));
+    m_teach->setMenu(&m_shell.actions.menu("guide.teach"));
+    m_kinds = new QComboBox;
+    m_kinds->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_kinds->addItems({{}, {}, {}});
+    auto* choices = new QHBoxLayout;
+    choices->addWidget(m_teach);
+    choices->addStretch();
+    choices->addWidget(m_kinds);
     auto* finding = new QVBoxLayout;
+    finding->addLayout(choices);
     finding->addWidget(m_search);
     finding->addWidget(m_list);
     m_body = new QHBoxLayout;
@@ -192,7 +217,8 @@ QWidget* GuidePage::makeEntryCard() {
 
 void GuidePage::connectParts() {
     connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
-    connect(m_corrections, &QToolButton::clicked, this, &GuidePage::showCorrections);
+    connect(m_corrections, &QToolButton::clicked, this, [this] { showCorrections(); });
+    connect(m_kinds, &QComboBox::currentIndexChanged, this, [this] { fill(m_chosen); });
     connect(m_search, &QLineEdit::textChanged, this, [this] {
         m_shell.mode.set(&WindowState::isEntryPicked, false);
         fill(nullptr);
@@ -205,15 +231,18 @@ void GuidePage::connectParts() {
             if (const auto* link = std::get_if<GuideLink>(&pasted)) {
                 m_search->clear();
                 follow(*link);
+            } else if (const auto* note = std::get_if<NoteLink>(&pasted)) {
+                m_search->clear();
+                m_walk->begin(note->section);
             }
         },
         Qt::QueuedConnection);  // The search itself must come first, or it would choose another entry.
     connect(m_list, &QTreeWidget::currentItemChanged, this,
             [this](const QTreeWidgetItem* row) { choose(guideEntryOf(row)); });
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
-        if (guideEntryOf(row) && !isOpenClaim()) m_run->open(*m_chosen);
+        if (guideEntryOf(row) && m_show->isVisible()) showChosen();
     });
-    connect(m_show, &QToolButton::clicked, this, [this] { m_run->open(*m_chosen); });
+    connect(m_show, &QToolButton::clicked, this, &GuidePage::showChosen);
     connect(m_predict, &QToolButton::clicked, this, [this] { m_run->openAtQuestion(*m_chosen); });
 }
 
@@ -236,7 +265,12 @@ void GuidePage::dress() {
                                                            window.isUpright || window.fullScreen ? 16 : 7 * em);
     m_back->setText(m_isFromHome ? tr("Home") : tr("Back to the run"));
     m_title->setText(tr("Study guide"));
-    m_count->setText(judgedClaimsText());
+    m_count->setText(judgedClaimsText(isForClass()));
+    m_teach->setText(tr("Teach the note"));
+    m_kinds->setAccessibleName(tr("What the list shows"));
+    m_kinds->setItemText(static_cast<int>(ListedKinds::All), tr("Everything"));
+    m_kinds->setItemText(static_cast<int>(ListedKinds::Claims), tr("Claims of the note"));
+    m_kinds->setItemText(static_cast<int>(ListedKinds::Questions), tr("Interview questions"));
     m_corrections->setText(tr("Corrections"));
     m_search->setPlaceholderText(tr("Type a question, or words from your notes, in English or Chinese"));
     m_search->setAccessibleName(tr("Search the study guide"));
@@ -259,6 +293,7 @@ void GuidePage::open(const GuideEntry* entry) {
     if (!m_shell.mode.layout().guide) m_isFromHome = m_shell.mode.layout().home;
     if (entry) {
         m_search->clear();
+        if (!isListed(*entry, *m_kinds)) m_kinds->setCurrentIndex(static_cast<int>(ListedKinds::All));
         m_chosen = entry;
     }
     m_shell.bench.client.post(Pause{});
@@ -291,6 +326,7 @@ void GuidePage::fill(const GuideEntry* wanted) {
     QTreeWidgetItem* current = nullptr;
     GuideTopic last = GuideTopic::Count_;
     for (const GuideEntry* entry : findInGuide(m_search->text())) {
+        if (!isListed(*entry, *m_kinds)) continue;
         if (isInOrder && entry->topic != last) m_list->addTopLevelItem(guideHeading(entry->topic, theme));
         last = entry->topic;
         QTreeWidgetItem* row = guideRow(*entry, isOpen(*entry), theme);
@@ -303,7 +339,15 @@ void GuidePage::fill(const GuideEntry* wanted) {
 }
 
 bool GuidePage::isOpen(const GuideEntry& entry) const {
-    return entry.grade && (!StudyRecord::judgmentOf(entry) || std::ranges::count(m_retried, &entry) > 0);
+    return entry.grade &&
+           (isForClass() || !StudyRecord::judgmentOf(entry) || std::ranges::count(m_retried, &entry) > 0);
+}
+
+bool GuidePage::isForClass() const { return m_shell.mode.layout().isPresenting(); }
+
+void GuidePage::showChosen() {
+    if (m_chosen->grade && isForClass()) m_walk->begin({}, m_chosen);
+    else m_run->open(*m_chosen);
 }
 
 void GuidePage::openNextClaim(const GuideEntry* after) {
@@ -323,8 +367,8 @@ void GuidePage::retryMissedClaims() {
     open(m_retried.empty() ? nullptr : m_retried.front());
 }
 
-void GuidePage::showCorrections() {
-    auto* dialog = new CorrectionsDialog(m_shell.window, m_shell.bench.appearance.theme());
+void GuidePage::showCorrections(std::optional<GuideTopic> section) {
+    auto* dialog = new CorrectionsDialog(m_shell.window, m_shell.bench.appearance.theme(), section);
     connect(dialog, &CorrectionsDialog::runWanted, this, [this](const GuideEntry* claim) { m_run->open(*claim); });
     dialog->open();
 }
@@ -333,19 +377,20 @@ void GuidePage::choose(const GuideEntry* entry) {
     m_chosen = entry;
     const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
     const GuidePlace place = script ? guidePlaceIn(*script, *entry).value_or(GuidePlace()) : GuidePlace();
-    for (FrameButton* guess : m_guesses) guess->setVisible(isOpenClaim());
-    m_show->setVisible(script && !isOpenClaim());
+    const bool asks = isOpenClaim() && !isForClass();
+    for (FrameButton* guess : m_guesses) guess->setVisible(asks);
+    m_show->setVisible(script && !asks);
     m_predict->setVisible(place.question > 0 && !entry->grade);
     if (!script) return m_answer->clear();
     const QString run = tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str()));
-    m_answer->setHtml(guideEntryHtml(*entry, isOpenClaim(), run, m_shell.bench.appearance.theme()));
+    m_answer->setHtml(guideEntryHtml(*entry, isOpenClaim(), isForClass(), run, m_shell.bench.appearance.theme()));
     m_answer->setAccessibleDescription(m_answer->toPlainText());
 }
 
 void GuidePage::judge(Truth guess) {
-    StudyRecord::noteJudged(*m_chosen, guess);
     std::erase(m_retried, m_chosen);
     m_run->open(*m_chosen);
+    m_run->judge(guess);
 }
 
 // The window's plain keys step through the run, which is not on screen.
@@ -367,9 +412,9 @@ void GuidePage::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) return leave();
     if (!isEnter || !m_chosen) return QFrame::keyPressEvent(event);
     if (auto* button = qobject_cast<FrameButton*>(focusWidget())) return button->click();
-    if (isOpenClaim()) return m_guesses.front()->setFocus();
+    if (m_guesses.front()->isVisible()) return m_guesses.front()->setFocus();
     if (event->modifiers().testFlag(Qt::ShiftModifier)) m_run->openAtQuestion(*m_chosen);
-    else m_run->open(*m_chosen);
+    else showChosen();
 }
 
 /// The arrow keys move in the list while one types.

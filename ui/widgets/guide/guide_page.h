@@ -7,6 +7,7 @@
 #include <QFrame>
 
 class QBoxLayout;
+class QComboBox;
 class QLabel;
 class QLineEdit;
 class QTextBrowser;
@@ -16,6 +17,7 @@ namespace zab {
 
 class FrameButton;
 class GuideRun;
+class NoteWalk;
 class Shell;
 struct GuideLink;
 
@@ -33,7 +35,7 @@ public:
     void follow(const GuideLink& link);
     /// Asks the missed claims again, one after the other.
     void retryMissedClaims();
-    void showCorrections();
+    void showCorrections(std::optional<GuideTopic> section = {});
     /// nullptr if the search has found nothing.
     const GuideEntry* chosen() const { return m_chosen; }
 
@@ -51,22 +53,28 @@ private:
     /// Lists the search results, and selects `wanted` if it is among them, or else the first result.
     void fill(const GuideEntry* wanted);
     void choose(const GuideEntry* entry);
-    /// A claim shows its verdict only once the student has judged it.
+    /// A claim shows its verdict only once the student has judged it, and never in front of a class.
     bool isOpen(const GuideEntry& entry) const;
     bool isOpenClaim() const { return m_chosen && isOpen(*m_chosen); }
     /// When no claim is left, the student gets the corrections.
     void openNextClaim(const GuideEntry* after);
+    /// In front of a class, a claim is taught instead of judged.
+    bool isForClass() const;
+    void showChosen();
     void judge(Truth guess);
     void leave();
 
     Shell& m_shell;
     GuideRun* m_run;
+    NoteWalk* m_walk;
     QLabel *m_title = nullptr, *m_count = nullptr;
     QLineEdit* m_search = nullptr;
+    QComboBox* m_kinds = nullptr;
     QTreeWidget* m_list = nullptr;
     QTextBrowser* m_answer = nullptr;
     QBoxLayout* m_body = nullptr;
     FrameButton *m_back = nullptr, *m_show = nullptr, *m_predict = nullptr, *m_corrections = nullptr;
+    FrameButton* m_teach = nullptr;
     std::vector<FrameButton*> m_guesses;  ///< by Truth
     const GuideEntry* m_chosen = nullptr;
     std::vector<const GuideEntry*> m_retried;  ///< These claims count as open until they are judged again.

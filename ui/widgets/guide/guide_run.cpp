@@ -19,19 +19,18 @@ const char* toneOfTruth(Truth truth) {
     return truth == Truth::Right ? "right" : "wrong";
 }
 
-/// The student's own result comes first, so that "wrong" is not taken for their grade.
-CaptionBar::Lead verdictOn(const GuideEntry& claim, const ClaimGrade& grade, const std::string& caption) {
-    QStringList sentences{truthSentence(grade.truth)};
-    if (const std::optional<Truth> said = StudyRecord::judgmentOf(claim)) {
-        if (said == grade.truth) sentences.prepend(GuideRun::tr("You got it."));
-        else
-            sentences.prepend(grade.accepts(*said) ? GuideRun::tr("Your answer counts too.")
-                                                   : GuideRun::tr("Not quite."));
-    }
-    return {lessonText(caption), paragraphText(sentences), toneOfTruth(grade.truth)};
+QString resultOfGuess(Truth guess, const ClaimGrade& grade) {
+    if (guess == grade.truth) return GuideRun::tr("You got it.");
+    return grade.accepts(guess) ? GuideRun::tr("Your answer counts too.") : GuideRun::tr("Not quite.");
 }
 
 }  // namespace
+
+QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade) {
+    const QString correction = GuideRun::tr("Write instead: %1").arg(guideWords(grade.correction));
+    return paragraphText(
+        {truthSentence(grade.truth), grade.truth == Truth::Right ? guideWords(claim.answer) : correction});
+}
 
 GuideRun::GuideRun(Shell& shell, QObject* parent) : QObject(parent), m_shell(shell) {
     connect(&shell, &Shell::refreshed, this, &GuideRun::follow);
@@ -42,61 +41,81 @@ GuideRun::GuideRun(Shell& shell, QObject* parent) : QObject(parent), m_shell(she
     // One press too many must not take the evidence away.
     shell.part<RunActions>().addGate([this] {
         const Progress& progress = m_shell.progress();
-        return !m_entry || !m_entry->grade || !progress.branch.tells || progress.beat < m_place.answer;
+        return !m_entry || !m_entry->grade || m_isInWalk || !progress.branch.tells || progress.beat < m_place.answer;
     });
 }
 
-void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::* caption) {
+void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::* caption, bool isInWalk) {
     std::optional<Script> script = guideScript(entry);
     const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, entry) : std::nullopt;
     if (!script || !place || (caption == &GuidePlace::question && place->question == 0)) return;
+    const BranchInfo& before = m_shell.progress().branch;
+    const bool replaces = isInWalk && this->isInWalk() && !m_shell.isOpening() && before.tells && !before.hasWork();
+    m_shell.documents.dropUnusedTour();
     // The run opens beside the current lesson, so that the student can return with L. Only a file with branches
     // replaces the lesson.
-    if (script->others.empty()) m_shell.documents.openBeside(std::move(*script));
+    if (script->others.empty()) m_shell.documents.openBeside(std::move(*script), replaces);
     else if (!m_shell.documents.open(entry.path())) return;
     for (int i = 0; i < (*place).*caption; ++i) m_shell.bench.client.nextBeat();
     m_entry = &entry;
     m_place = *place;
+    m_guess.reset();
     m_wasAnswered = false;
+    m_isInWalk = isInWalk;
     m_shell.mode.set(&WindowState::isRunOfGuide, true);
     m_shell.frame.focusView();
+}
+
+void GuideRun::judge(Truth guess) {
+    m_guess = guess;
+    StudyRecord::noteJudged(*m_entry, guess);
+}
+
+// An action of the student's makes another branch of the same script.
+const GuideEntry* GuideRun::shown() const {
+    if (!m_entry || m_shell.mode.layout().home) return nullptr;
+    const QString file = QString::fromStdString(m_shell.bench.client.script().file);
+    return file.endsWith(m_entry->path().section(u'/', -1)) ? m_entry : nullptr;
 }
 
 void GuideRun::follow() {
     const Progress& progress = m_shell.progress();
     if (m_entry && (m_shell.isOpening() || m_shell.bench.feed.waits())) return;
-    // An action of the student's makes another branch of the same script.
-    const bool isShown =
-        m_entry && progress.branch.script &&
-        QString::fromStdString(progress.branch.script->file).endsWith(m_entry->path().section(u'/', -1));
     auto& captions = m_shell.part<CaptionBar>();
-    if (!isShown || m_shell.mode.state().isHome) {
-        captions.setLead({});
+    if (!shown()) {
+        captions.setClaim({});
         return m_shell.messages.withdraw(kGuideMessage);
     }
-    if (m_entry->grade) captions.setLead(verdictOn(*m_entry, *m_entry->grade, m_place.caption));
+    if (const auto& grade = m_entry->grade) {
+        // The student's own result comes first, so that "wrong" is not taken for their grade. No class sees it.
+        QStringList verdict{verdictOnClaim(*m_entry, *grade)};
+        if (m_guess && !m_shell.mode.layout().isPresenting()) verdict.prepend(resultOfGuess(*m_guess, *grade));
+        captions.setClaim({tr("Claim: %1").arg(guideWords(m_entry->question)), lessonText(m_place.caption),
+                           paragraphText(verdict), toneOfTruth(grade->truth)});
+    } else {
+        captions.setClaim({});
+    }
     const bool isAnswered = progress.beat >= m_place.answer;
-    tell(isAnswered);
+    tell(isAnswered && !m_shell.picture.isBehind());
     // A lesson goes on to other things after the answer.
     if (!std::exchange(m_wasAnswered, isAnswered) && isAnswered && progress.playing) m_shell.bench.client.post(Pause{});
 }
 
 void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
-    UserMessage message{.owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true};
+    const QString advice = tr("Click Next or Play to find out.");
     // Until the answer, the class needs only a claim. The run asks its own question.
-    message.isForClass = isAnswered || entry->grade;
-    if (entry->grade) message.text = tr("Claim: %1").arg(message.text);
-    if (!isAnswered) {
-        const bool isSeenByClass = message.isForClass && m_shell.mode.layout().hasClassWindow;
-        if (!isSeenByClass) message.text = paragraphText({message.text, tr("Click Next or Play to find out.")});
-    } else if (const auto& grade = entry->grade) {
-        const bool isRight = grade->truth == Truth::Right;
-        message.text +=
-            u'\n' + (isRight ? guideWords(entry->answer) : tr("Write instead: %1").arg(guideWords(grade->correction)));
-        message.offers.push_back({tr("Next claim"), [this, entry] { emit nextClaimWanted(entry); }});
+    UserMessage message{.owner = kGuideMessage, .takesRoom = true, .isForClass = isAnswered};
+    if (!entry->grade) {
+        message.text = isAnswered ? guideWords(entry->question) : paragraphText({guideWords(entry->question), advice});
+    } else if (isAnswered && m_shell.progress().branch.tells) {
+        message.text = lessonText(m_place.caption);
+        if (!m_isInWalk) message.offers.push_back({tr("Next claim"), [this, entry] { emit nextClaimWanted(entry); }});
+    } else if (!m_isInWalk && !isAnswered) {
+        message.text = advice;
     }
-    message.offers.push_back({tr("Study guide"), [this, entry] { emit entryWanted(entry); }});
+    if (!m_isInWalk || !m_shell.mode.layout().isPresenting())
+        message.offers.push_back({tr("Study guide"), [this, entry] { emit entryWanted(entry); }});
     m_shell.messages.post(std::move(message));
 }
 

@@ -17,9 +17,18 @@ public:
     explicit GuideRun(Shell& shell, QObject* parent);
 
     /// The run then waits for Next or Play.
-    void open(const GuideEntry& entry) { openAt(entry, &GuidePlace::start); }
+    void open(const GuideEntry& entry) { openAt(entry, &GuidePlace::start, false); }
     /// Waits at the run's own question. Does nothing if it has none.
-    void openAtQuestion(const GuideEntry& entry) { openAt(entry, &GuidePlace::question); }
+    void openAtQuestion(const GuideEntry& entry) { openAt(entry, &GuidePlace::question, false); }
+    /// A walk has its own way to the next claim, and each claim's run takes the place of the last.
+    void openInWalk(const GuideEntry& claim) { openAt(claim, &GuidePlace::start, true); }
+    /// Records the student's answer to the opened claim. The verdict then begins with their own result.
+    void judge(Truth guess);
+
+    /// Returns the entry whose run, or a branch of it, is on the screen. Otherwise, it returns nullptr.
+    const GuideEntry* shown() const;
+    bool isInWalk() const { return m_isInWalk && shown(); }
+    const GuidePlace& place() const { return m_place; }
 
 signals:
     /// The student wants to return to the guide, at that entry.
@@ -27,14 +36,18 @@ signals:
     void nextClaimWanted(const zab::GuideEntry* after);
 
 private:
-    void openAt(const GuideEntry& entry, int GuidePlace::* caption);
+    void openAt(const GuideEntry& entry, int GuidePlace::* caption, bool isInWalk);
     void follow();
     void tell(bool isAnswered);
 
     Shell& m_shell;
     const GuideEntry* m_entry = nullptr;
     GuidePlace m_place;
-    bool m_wasAnswered = false;
+    std::optional<Truth> m_guess;
+    bool m_wasAnswered = false, m_isInWalk = false;
 };
+
+/// Returns the verdict with the correction, or with the reason if the claim is right.
+QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade);
 
 }  // namespace zab

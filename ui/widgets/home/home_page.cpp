@@ -54,6 +54,7 @@ HomePage::HomePage(Shell& shell)
       m_continue(new FrameButton),
       m_recent(new FrameButton),
       m_challenges(new FrameButton),
+      m_teach(new FrameButton),
       m_studies(new QCheckBox),
       m_topicGrid(new QGridLayout) {
     setFrameShape(QFrame::NoFrame);
@@ -151,6 +152,9 @@ QLayout* HomePage::makeWays() {
     connect(m_challenges, &QToolButton::clicked, &m_shell.actions.action("challenge.continue"), &QAction::trigger);
     (new QHBoxLayout(m_practice))->addWidget(m_challenges, 0, Qt::AlignRight | Qt::AlignTop);
     column->addWidget(m_guide = cardFor("faq"));
+    m_teach->setObjectName(QStringLiteral("guide.note"));
+    connect(m_teach, &QToolButton::clicked, &m_shell.actions.action("guide.note"), &QAction::trigger);
+    (new QHBoxLayout(m_guide))->addWidget(m_teach, 0, Qt::AlignRight | Qt::AlignTop);
     column->addWidget(m_open = cardFor("file.open"));
     m_recent->setObjectName(QStringLiteral("recent"));
     m_recent->setMenu(&m_shell.actions.menu("file.recent"));
@@ -257,7 +261,9 @@ void HomePage::refresh() {
         std::ranges::any_of(allSkills(), [](Skill one) { return StudyRecord::levelOf(one).answerNumber > 0; });
     m_practice->setTexts(tr("Practice"),
                          hasPracticed ? solvedText(allSkills()) : tr("Ten new problems, graded by the simulator"));
-    m_guide->setTexts(tr("Study guide"), tr("Check your notes and interview answers against a simulation"));
+    m_guide->setTexts(tr("Study guide"), tr("Check a note, or an interview answer"));
+    m_teach->setText(tr("Teach the note"));
+    m_teach->setToolTip(m_shell.actions.action("guide.note").toolTip());
     m_open->setTexts(tr("Open a file"), tr("A lecture, server logs, or a zoo.cfg"));
     m_recent->setText(tr("Recent files"));
     m_recent->setVisible(!m_shell.documents.recentFiles().isEmpty());

@@ -168,7 +168,7 @@ QString CaptionBar::withAdvice(const QString& caption) const {
 QString CaptionBar::heading() const {
     QString whatIf = whatIfHeading(m_shell);
     const OwnQuestion* question = m_questions.shown();
-    if (!question) return whatIf;
+    if (!question) return whatIf.isEmpty() ? m_claim.heading : whatIf;
     const QString text = QString::fromStdString(question->text).simplified();
     return whatIf.isEmpty() ? text : tr("What if: %1").arg(text);
 }
@@ -199,9 +199,9 @@ void CaptionBar::setPrompt(const QString& prompt) {
     refresh();
 }
 
-void CaptionBar::setLead(Lead lead) {
-    if (lead.caption == m_lead.caption && lead.verdict == m_lead.verdict) return;
-    m_lead = std::move(lead);
+void CaptionBar::setClaim(Claim claim) {
+    if (claim.heading == m_claim.heading && claim.verdict == m_claim.verdict) return;
+    m_claim = std::move(claim);
     refresh();
 }
 
@@ -238,6 +238,9 @@ void CaptionBar::refresh() {
     int height = m_textPixels * (m_presents ? 13 : 16) / 5;
     if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
     if (!m_isUpright) height += kept;
+    // A verdict with its correction takes two lines. A projector has no height to spare until then.
+    const bool needsTwoLines = !m_claim.heading.isEmpty() && (!m_presents || currentCaption() == m_claim.evidence);
+    if (needsTwoLines) height = std::max(height, m_textPixels * 21 / 5);
     if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
     m_caption->setFixedHeight(height);
 
@@ -256,13 +259,13 @@ CaptionBar::Words CaptionBar::currentWords() const {
     const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
     Words words{.step = view.step, .forClass = currentCaption(), .clock = elapsedText(view.now - since)};
     words.text = m_prompt.isEmpty() ? withAdvice(words.forClass) : m_prompt;
-    const bool hasLead = !words.text.isEmpty() && words.text == m_lead.caption;
-    if (hasLead) words.text = words.forClass = paragraphText({m_lead.verdict, words.text});
+    const bool isVerdict = !words.text.isEmpty() && words.text == m_claim.evidence;
+    if (isVerdict) words.text = words.forClass = m_claim.verdict;
     // The picture moves on below a caption that stays, so that caption is pale. A question is still open then.
     const Narration narration = narrationOf(feed.trace());
     if (m_shell.progress().keepsCaption && !narration.text && !narration.question) words.tone = "past";
-    if (hasLead) words.tone = m_lead.tone;
-    words.marksTerms = m_shell.mode.state().followsLesson && narration.text && !hasLead && m_prompt.isEmpty();
+    if (isVerdict) words.tone = m_claim.tone;
+    words.marksTerms = m_shell.mode.state().followsLesson && narration.text && !isVerdict && m_prompt.isEmpty();
     words.remark = m_prompt.isEmpty() && !m_presents ? m_remark : QString();
     words.toRead = words.forClass;
     if (m_shell.progress().comparison) {

@@ -19,16 +19,16 @@ class Shell;
 class CaptionBar : public QFrame {
     Q_OBJECT
 public:
-    /// A verdict that precedes one caption whenever that caption is shown.
-    struct Lead {
-        QString caption, verdict;
-        const char* tone = "";  ///< The style sheet colors the caption by it.
+    /// A claim stands above the caption. Its verdict takes the place of the caption that has the evidence.
+    struct Claim {
+        QString heading, evidence, verdict;
+        const char* tone = "";  ///< The style sheet colors the verdict by it.
     };
 
     /// The class sees no prompt, no advice and no remark.
     struct ForClass {
         QString caption, tone, clock;
-        QString heading;  ///< This line above the caption is the lecturer's question, or says that this is a what-if.
+        QString heading;  ///< This line above the caption is a question or a claim, or says that this is a what-if.
         QString longestHeading;  ///< The run keeps room for this one, so that the picture keeps its size.
     };
 
@@ -45,7 +45,7 @@ public:
     int captionHeight() const;
     /// Replaces the caption with a prompt on how to finish a gesture. An empty prompt restores the caption.
     void setPrompt(const QString& prompt);
-    void setLead(Lead lead);
+    void setClaim(Claim claim);
     /// This sentence about the last click follows the caption on the lecturer's screen, and is no part of the result.
     void setRemark(const QString& remark);
 
@@ -86,7 +86,7 @@ private:
     QWidget* m_options = nullptr;
     FrameButton *m_play, *m_speed, *m_drawer;
     QString m_prompt, m_remark;
-    Lead m_lead;
+    Claim m_claim;
     int m_textPixels = 0, m_controlPixels = 0;
     bool m_presents = false, m_isUpright = false;
 };

@@ -66,7 +66,8 @@ void OptionRow::refresh() {
     arrange();
     for (std::size_t i = 0; i < m_tiles.size(); ++i) showTile(i);
     m_help->setText(m_poll.isRevealed() ? tr("Why?") : tr("Hint"));
-    const bool offersReason = m_poll.isRevealed() && !m_shell.mode.state().isPlainStory();
+    const bool offersReason =
+        m_shell.actions.action("question.why").isEnabled() && !m_shell.mode.state().isPlainStory();
     m_help->setVisible(offersReason || m_shell.actions.action("study.hint").isEnabled());
     QString status;
     if (m_poll.takesVotes() && phoneVotes() > 0) status = tr("Phone votes: %1").arg(phoneVotes());
@@ -105,6 +106,7 @@ void OptionRow::showTile(std::size_t option) {
         const Question::Choice& choice = question->choices[option];
         face.text = lessonText(choice.text);
         if (m_poll.isRevealed()) face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
+        if (m_poll.isAlsoAccepted(option)) face.verdict = Mark::None;
         if (m_study.choiceOf(option) == 1 && leadsToSecondTry(*question, option)) face.verdict = Mark::Wrong;
         if (m_poll.isRevealed() && !choice.belief.empty())
             face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));

@@ -84,7 +84,8 @@ void StudyMode::choose(std::size_t option) {
     const bool isFirst = !m_attempt.first, right = option == question.right;
     (isFirst ? m_attempt.first : m_attempt.second) = option;
     if (isFirst && m_attempt.counts) {
-        if (!m_mark(right)) StudyRecord::note(question.text, right, QDate::currentDate());
+        if (m_poll.isOfClaim()) emit claimJudged(option);
+        else if (!m_mark(right)) StudyRecord::note(question.text, right, QDate::currentDate());
         emit recordChanged();
     }
     const bool hintsFirst = isFirst && leadsToSecondTry(question, option);

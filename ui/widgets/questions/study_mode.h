@@ -45,6 +45,8 @@ public:
 signals:
     /// Answers or finished lessons were saved or deleted.
     void recordChanged();
+    /// The student has answered a claim of the study note, which keeps its own record.
+    void claimJudged(std::size_t option);
 
 private:
     bool isWatching() const;

@@ -52,7 +52,7 @@ WindowLayout layoutFor(const WindowState& state) {
     if (layout.hasMessageRow && hasRoomToSpare)
         layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
     layout.actionStrip = !state.followsLesson && !layout.isQuiet;
-    layout.options = state.hasQuestion;
+    layout.options = state.hasQuestion || state.hasClaim;
     layout.presenterNotes = state.hasPresenterView && layout.hasClassWindow && state.isScreenPrivate;
     layout.presenterStrip = state.hasPresenterView && !layout.presenterNotes;
     layout.view = !state.chosenView.empty() ? state.chosenView : state.heldView;

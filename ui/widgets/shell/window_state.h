@@ -30,6 +30,7 @@ struct WindowState {
     bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting
     bool hasQuestion = false;
+    bool hasClaim = false;        ///< The walk through the study note offers its three grades as options.
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
     std::string chosenView = {}, neededView = {};  ///< The user picks the first, and the run the second.

@@ -150,9 +150,9 @@ private slots:
         QVERIFY(!pageButton("guideShow")->isVisible());
         pageButton("guess0")->click();
         playTo(2);
-        QVERIFY2(caption().startsWith("Not quite. This claim is wrong. S3 leads again"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("Not quite. This claim is wrong. Write instead:"), qPrintable(caption()));
         QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "wrong");
-        QVERIFY(message("guide").contains("\nWrite instead:"));
+        QVERIFY(message("guide").startsWith("S3 leads again"));
         shell().messages.takeOffer("guide", 0);
         rest();
         QCOMPARE(m_page->chosen()->id, "uncommitted-cleared");
