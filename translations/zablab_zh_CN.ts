@@ -31911,6 +31911,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 had been deleted, and write %2 created it again, so its version started over at 0.</source>
         <translation>%1 曾被删除，写入 %2 又重新创建了它，所以它的版本号从 0 重新开始。</translation>
     </message>
+    <message>
+        <source>%2 had to catch up on write %3 first, because %1&apos;s new session is a write too.</source>
+        <translation>%1 新建会话也是一次写入，所以 %2 必须先补上事务 %3。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

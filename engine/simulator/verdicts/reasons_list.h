@@ -253,6 +253,7 @@ ZAB_CLAUSE(NeverArrived, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's request has
 ZAB_CLAUSE(NeverProposed, (Actor), QT_TRANSLATE_NOOP("Verdict", "No leader has proposed %1's write, so it has had no effect."))
 ZAB_CLAUSE(RepliedAfterApply, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied after it had applied write %2 itself."))
 ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, without asking any other server."))
+ZAB_CLAUSE(CaughtUpForSession, (Actor, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%2 had to catch up on write %3 first, because %1's new session is a write too."))
 ZAB_CLAUSE(ReadWaited, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "The read waited %3 behind %1's own %2 request, because a session's requests keep their order."))
 ZAB_CLAUSE(ReadLackedWrite, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, which lacked the committed write %2."))
 ZAB_CLAUSE(CommitCameLater, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 was committed before %1 had applied it, and reads do not wait for that."))

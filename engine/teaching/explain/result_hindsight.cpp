@@ -155,6 +155,31 @@ void recallStaleRead(const Explainer& q, std::vector<ResultLine>& lines) {
     std::rotate(std::next(previous), stale, std::next(stale));
 }
 
+/// A client that connects just for a read never sees what its server lacked, which would suggest that reads are fresh.
+void addCatchUpForSession(const Explainer& q, std::vector<ResultLine>& lines) {
+    const ResultLine& lead = lines.front();
+    const ClientId c = clientOf(lead.clause);
+    const Event* read = lead.isOfRequest && c ? q.trace.find(lead.action) : nullptr;
+    const Event* before = read ? q.last(K::Command, {}, read) : nullptr;
+    const auto* connect = before ? std::get_if<ConnectClient>(q.trace.command(*before)) : nullptr;
+    const Event* opened =
+        connect && connect->client == c ? q.last(K::SessionOpened, {}, nullptr, withPeer(c)) : nullptr;
+    const Event* reply = opened && opened->id > before->id ? q.firstAfter(K::ClientReply, c, *opened) : nullptr;
+    if (!reply || reply->peer != opened->actor || !readsZnode(fields::Call{*reply}.op())) return;
+    const fields::Call call{*reply};
+    const TxnRef write = lastCommitted(q, {}, call.zxid(),
+                                       [&](const Txn& txn) { return changesRead(txn, call.op(), q.textOf(*reply)); });
+    const auto isOfWrite = [&write](const Event& e) { return fields::Write{e}.zxid() == write->zxid; };
+    const Event* applied = write ? q.last(K::TxnApplied, opened->actor, opened, isOfWrite) : nullptr;
+    if (!applied || applied->id < before->id || !q.last(K::ProposalMade, {}, before, isOfWrite) ||
+        q.last(K::ClientConnected, c, opened, ofSession(call.session())))
+        return;
+    const Rank rank = std::max(lead.rank, lines.size() > 1 ? std::min(lines[1].rank, Rank::Reason) : Rank::Reason);
+    lines.insert(
+        lines.begin() + 1,
+        {{clauseOf(CaughtUpForSession, c, opened->actor, write->zxid), Verdict::Topic::Write}, rank, reply->id});
+}
+
 /// A server does not answer a worse vote of its own round, so a latecomer hears the best vote only when that is resent.
 void addWaitForResend(const Explainer& q, std::vector<ResultLine>& lines) {
     constexpr SimTime kNoticeable = sec(1);
@@ -271,6 +296,7 @@ void addHindsight(std::vector<ResultLine>& lines, const Lab& lab) {
         if (line.rank < Rank::Hidden) why::reword(q, line);
     why::tellOfLostCommits(q, lines);
     why::recallStaleRead(q, lines);
+    why::addCatchUpForSession(q, lines);
     why::addWaitForResend(q, lines);
     why::addClientsThatStay(q, lines);
 }

@@ -42,7 +42,7 @@ const std::vector<ResultTopicRow>& resultTopicRows() {
             OutlivedOwner, MakesNoParents, KeepsChildren, EphemeralIsLeaf, NeedsPermission, QuotaIsHard,
             Undeletable, MembershipIsInvalid, TtlIsOff, ReconfigIsOff, ReconfigIsOpen, StartThemFirst,
             CountsChildren, RequestQueued, AwaitedResend, WritesLost, WritesSurvived, WritesSurvivedCommitted,
-            WritesUndecided, WritesCommittedUntold}},
+            WritesUndecided, WritesCommittedUntold, CaughtUpForSession}},
         {ResultTopic::Data, "data", {
             LostCommitted, ZnodeStays, ValueStays, ValueIsNow, ValueWentBack, ZnodeExistsNow, ZnodeDeleted,
             ZnodeLost, ZnodeIsBack, DeadClientZnode, IsContainer, ContainerUnused, HasTtl, BelongsTo,

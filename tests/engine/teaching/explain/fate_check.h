@@ -30,6 +30,7 @@ public:
             case WentToBack: return hasGoneToBack();
             case AreObservers: return each([](const ServerView& s) { return isUp(s) && s.observer; });
             case AwaitedResend: return hasWaitedForResend();
+            case CaughtUpForSession: return hasCaughtUpForSession();
             case StaysAway:
                 return client().connected && client().server == actor(2) && server(3).serving && actor(2) != actor(3) &&
                        find(K::ClientConnected, actor(1), [this](const Event& e) { return e.peer == actor(3); });
@@ -182,6 +183,17 @@ private:
                        },
                        received.id);
         });
+    }
+
+    bool hasCaughtUpForSession() const {
+        const Event& opened =
+            must(find(K::SessionOpened, actor(2), [this](const Event& e) { return e.peer == actor(1); }));
+        const Event& asked = must(find(K::ClientConnecting, actor(1), {}, opened.id));
+        const auto opensIt = [&](const Event& e) {
+            return e.id > asked.id && fields::Proposal{{e}}.session() == fields::Session{opened}.session();
+        };
+        return find(K::ProposalMade, {}, about(zxid(3)), must(find(K::ProposalMade, {}, opensIt, opened.id)).id) &&
+               must(find(K::TxnApplied, actor(2), about(zxid(3)), opened.id)).id > asked.id;
     }
 
     bool hasWaitedForResend() const {

@@ -105,6 +105,10 @@ private slots:
             "C2 was not notified, because its watch did not outlast its session");
         add("C1 create /a \"old\"~cut S2; C1 set /a \"new\"~C2 get /a~",
             "C2 read an old value of /a, “old”, because S2", "NoPromiseOfFreshRead");
+        add("C1 create /a~link S3 latency 200ms; C1 set /a \"new\"; run 50ms; C3 connect S3; C3 get /a~",
+            "C3 read /a from S3: “new”. S3 had to catch up on write 1.4 first, because C3's new session is a write");
+        add("C1 create /a~link S3 latency 200ms; C1 create /b; run 50ms; C3 connect S3; C3 get /a~",
+            "C3 read /a from S3: no data. S3 replied from its own tree");
         add("cut S2; C1 create /a~C1 connect S2; run 3s", "S2 refused C1, because C1 had seen", "PromisesNoGoingBack");
         add("C2 connect S5~C1 create /a; C2 create /a~",
             "C2 created /a, because its request reached the leader first. C1 got NODEEXISTS", "PromisesOneOrder");
