@@ -26384,10 +26384,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 只是为了 reconfig 才以管理员身份连接。</translation>
     </message>
     <message>
-        <source>ZabLab added %1 for this.</source>
-        <translation>ZabLab 为此添加了 %1。</translation>
-    </message>
-    <message>
         <source>By %1 on %2.</source>
         <translation>由 %1 操作 %2。</translation>
     </message>

@@ -32,12 +32,10 @@ QString remarkOnAddedClients(const TraceFeed& feed) {
     const TakenAction& action = progress.actions->back();
     if (view.subject.verdict == kNoEvent || view.step <= action.last.step) return {};
     const std::vector<ClientId> added = clientsAddedBy(action, feed.trace());
-    if (added.empty()) return {};
-    const QString names = actorsText({added.begin(), added.end()}, view.myIds, 3);
-    if (std::ranges::all_of(added, [&view](ClientId id) { return std::ranges::count(view.administrators, id) > 0; }))
-        return QCoreApplication::translate("Shell", "%1 connected as the administrator just for the reconfig.")
-            .arg(names);
-    return QCoreApplication::translate("Shell", "ZabLab added %1 for this.").arg(names);
+    const auto isAdministrator = [&view](ClientId id) { return std::ranges::count(view.administrators, id) > 0; };
+    if (added.empty() || !std::ranges::all_of(added, isAdministrator)) return {};
+    return QCoreApplication::translate("Shell", "%1 connected as the administrator just for the reconfig.")
+        .arg(actorsText({added.begin(), added.end()}, view.myIds, 3));
 }
 
 }  // namespace zab

@@ -14,7 +14,7 @@ class TraceFeed;
 /// A client that the action's last command connects is not among them, because the user has asked for it.
 std::vector<ClientId> clientsAddedBy(const TakenAction& action, const Trace& trace);
 
-/// At an action's result, returns a sentence that names the clients that ZabLab added for that action.
+/// At the result of a change of the members, returns a sentence about the administrator that ZabLab added for it.
 QString remarkOnAddedClients(const TraceFeed& feed);
 
 }  // namespace zab

@@ -297,11 +297,12 @@ private slots:
     void adviceAndRemarksStayOffTheWall() {
         present();
         click("write");
-        QVERIFY(part<CaptionBar>().findChild<QLabel*>("caption")->text().contains("ZabLab added"));
-        QVERIFY(!PaintedText(wall()).contains("ZabLab added"));
         execute({"freeze S2", "freeze S3", "freeze S4", "C1 create /stuck"});
         QVERIFY(nextUntil([this] { return caption().contains("Try a repair"); }));
         QVERIFY(!PaintedText(wall()).contains("Try a repair"));
+        execute({"crash S5"});
+        QVERIFY(part<CaptionBar>().findChild<QLabel*>("caption")->text().contains("to see what happens"));
+        QVERIFY(!PaintedText(wall()).contains("to see what happens"));
     }
 
     void aWhatIfInALessonSaysSoOnTheWall() {

@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(tip("write"), "By C1 on /a. This request adds C1, /a.");
         QCOMPARE(tip("lock"), "By C1–C3 on /lock. This request adds C1–C3, /lock.");
         click("read");
-        QVERIFY(m_window->findChild<QLabel*>("caption")->text().endsWith("ZabLab added C1 for this."));
+        QVERIFY(m_window->findChild<QLabel*>("caption")->text().endsWith("without asking any other server."));
         QCOMPARE(tip("write"), "By C1 on /a. This request adds /a.");
         click("write");
         QCOMPARE(tip("write"), "By C1 on /a.");
