@@ -31908,6 +31908,10 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 曾被删除，写入 %2 又重新创建了它，所以它的版本号从 0 重新开始。</translation>
     </message>
     <message>
+        <source>%3, but it had to wait %2 for %1&apos;s session to expire.</source>
+        <translation>%3，但中间等了 %2，直到 %1 的会话过期。</translation>
+    </message>
+    <message>
         <source>%2 had to catch up on write %3 first, because %1&apos;s new session is a write too.</source>
         <translation>%1 新建会话也是一次写入，所以 %2 必须先补上事务 %3。</translation>
     </message>

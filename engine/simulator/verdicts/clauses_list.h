@@ -294,6 +294,7 @@ ZAB_CLAUSE(HasOneAddress, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, and its onl
 ZAB_CLAUSE(BecauseCleanedUp, (), QT_TRANSLATE_NOOP("Verdict", "%1, because the leader removes emptied containers and expired TTL znodes."))
 ZAB_CLAUSE(BecauseNextInLine, (), QT_TRANSLATE_NOOP("Verdict", "%1, because it was next in line."))
 ZAB_CLAUSE(BecauseNoWriterAhead, (), QT_TRANSLATE_NOOP("Verdict", "%1, because readers share the lock and no writer is ahead of it."))
+ZAB_CLAUSE(AfterWaitForExpiry, (Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%3, but it had to wait %2 for %1's session to expire."))
 ZAB_CLAUSE(OnReconnecting, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%3, but %1 was notified only when it reconnected to %2."))
 ZAB_CLAUSE(OnceForAll, (Actor, Number, Path), QT_TRANSLATE_NOOP("Verdict", "%4; %1 got one notification for %2 changes to %3."))
 ZAB_CLAUSE(AndSessionSurvived, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, but %1's session survived."))

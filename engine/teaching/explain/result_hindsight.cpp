@@ -47,6 +47,23 @@ void tellOfLostPlace(const Explainer& q, Clause& looked) {
         looked.id = WentToBack;
 }
 
+/// A release does not explain a handover that had to wait for the session of a waiter in between.
+void tellOfWaitForExpiry(const Explainer& q, Clause& holds) {
+    const auto isOfLock = [&](const Event& e) { return q.textOf(e) == std::get<std::string>(holds.values.back()); };
+    const Event* acquired = q.last(K::RecipeAcquired, clientOf(holds), nullptr, isOfLock);
+    if (!acquired || holds.tail.empty()) return;
+    const Event* asked = q.last(K::RecipeAsked, acquired->actor, acquired, isOfLock);
+    const Event* woken = q.last(K::ClientWatchEvent, acquired->actor, acquired);
+    const Event* released = q.trace.newest({{K::RecipeReleased, K::RecipeAcquired}, {}, acquired->id}, isOfLock);
+    if (!asked || !woken || !released || released->kind != K::RecipeReleased || released->id < asked->id) return;
+    const TxnRef close =
+        lastCommitted(q, {}, Zxid{INT64_MAX}, [&](const Txn& txn) { return deletes(txn, q.textOf(*woken)); });
+    if (!close || bodyOf(*close).op() != OpCode::CloseSession || close->xid != 0) return;
+    const Event* expired = q.last(K::SessionExpired, {}, woken, ofSession(close->session));
+    if (const ClientId owner = q.ownerOf(close->session); owner && expired && expired->id > released->id)
+        holds.tail = {clauseOf(AfterWaitForExpiry, owner, expired->time - released->time)};
+}
+
 /// Returns the write behind a line that tells the present state of a znode.
 Write writeOfState(const Explainer& q, const Clause& state) {
     constexpr std::array kStates{ZnodeStays, ValueStays, ZnodeExistsNow, ValueIsNow, ZnodeDeleted};
@@ -270,6 +287,7 @@ void reword(const Explainer& q, ResultLine& line) {
         case WatchesData: return tellOfFiring(q, line.clause, WatchedData);
         case WatchesCreation: return tellOfFiring(q, line.clause, WatchedCreation);
         case WatchesChildren: return tellOfFiring(q, line.clause, WatchedChildren);
+        case PassedOn: return tellOfWaitForExpiry(q, line.clause);
         case Notified: return countChanges(q, line);
         case NoServer: return tellOfObserver(q, line.clause);
         case Expired:

@@ -44,6 +44,7 @@ public:
         switch (tail.id) {
             case BecauseLeaderLoggedIt: return wasKeptWithoutCommit(own.server(1));
             case OnceForAll: return own.wasNotifiedOnce();
+            case AfterWaitForExpiry: return own.hasExpiredAfterRelease(actor(1), text(2));
             case BeforeThat:
                 return find(K::ClientReply, {}, [this](const Event& read) {
                     return m_trace.readAt(read.id) && find(K::ClientRequest, {}, after(read));
@@ -194,6 +195,18 @@ private:
         };
         return find(K::ProposalMade, {}, about(zxid(3)), must(find(K::ProposalMade, {}, opensIt, opened.id)).id) &&
                must(find(K::TxnApplied, actor(2), about(zxid(3)), opened.id)).id > asked.id;
+    }
+
+    bool hasExpiredAfterRelease(ActorId holder, const std::string& path) const {
+        const Event& acquired = must(find(K::RecipeAcquired, holder, at(path)));
+        const Event& released = must(find(K::RecipeReleased, {}, at(path), acquired.id));
+        const auto endsTheWait = [&](const Event& expired) {
+            const auto isOfSession = [&expired](const Event& e) {
+                return fields::Session{e}.session() == fields::Session{expired}.session();
+            };
+            return expired.time - released.time == get<SimTime>(2) && find(K::ClientConnected, actor(1), isOfSession);
+        };
+        return find(K::SessionExpired, {}, endsTheWait, acquired.id) && find(K::RecipeAsked, actor(1), at(path));
     }
 
     bool hasWaitedForResend() const {

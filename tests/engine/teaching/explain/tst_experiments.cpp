@@ -60,6 +60,11 @@ class TestExperiments : public QObject {
         add("C1 lock /l~C2 lock /l~freeze C1; run 20s; thaw C1; run 9s",
             "C1 is back, but it has lost /l, because its session had ended. C2 holds /l now", "NoPromiseToHolder");
         add("C1 lock /l~cut C1; run 20s; heal all; run 20s", "C1 is back, but it has lost /l", "NoPromiseToHolder");
+        add("C3 connect~C1 lock /l~C2 lock /l~C3 lock /l~C2 crash; C1 release /l; run 20s",
+            "C1 released the lock on /l. C3 holds /l now, but it had to wait * for C2's session to expire.",
+            "PromisesEphemerals");
+        add("C3 connect~C1 lock /l~C2 lock /l~C3 lock /l~C2 crash; run 20s; C1 release /l~",
+            "C1 released the lock on /l. C3 holds /l now, because it was next in line.", "PromisesEphemerals");
         add("C3 connect~C1 lock /l~C2 lock /l~C3 lock /l~C2 crash; run 20s",
             "C2's session expired, *. C3 looked at the line for /l again, and now watches C1's znode.",
             "PromisesEphemerals");
