@@ -245,6 +245,28 @@ void tellOfObserver(const Explainer& q, Clause& stranded) {
         stranded = continued(stranded, NotEvenObserver, wanted);
 }
 
+/// The referee tells how a server has caught up only if it has joined a leader that was already serving.
+void addCatchUpsOfElection(const Explainer& q, std::vector<ResultLine>& lines) {
+    const ServerId leader = q.workingLeader;
+    const EventId first = q.lab.experiment()->outline().lastActions;
+    const Event* term = leader ? q.trace.newest({{K::LeaderEstablished}, leader, INT64_MAX, first}) : nullptr;
+    if (!term) return;
+    for (const auto& way : {std::pair(SyncMode::Diff, RejoinedByDiff), std::pair(SyncMode::Snap, RejoinedBySnap)}) {
+        ServerSet servers = serversWith(q.inService() - only(leader), [&](ServerId s) {
+            const Event* planned = q.trace.newest({{K::SyncPlanned}, leader, INT64_MAX, first}, withPeer(s));
+            return planned && fields::Sync{*planned}.mode() == way.first &&
+                   fields::Sync{*planned}.peerLast() < fields::Sync{*planned}.maxCommitted();
+        });
+        for (const ResultLine& line : lines)
+            if (line.rank < Rank::Hidden && (line.clause.id == way.second || line.clause.id == RejoinedEmpty))
+                servers = servers - std::get<ServerSet>(line.clause.values.front());
+        if (!any(servers)) continue;
+        lines.insert(
+            std::ranges::lower_bound(lines.begin() + 1, lines.end(), Rank::Listed, {}, &ResultLine::rank),
+            {{clauseOf(way.second, servers, leader, Zxid()), Verdict::Topic::Recovery}, Rank::Listed, term->id});
+    }
+}
+
 /// A class expects a client to return to its server when that has been repaired.
 void addClientsThatStay(const Explainer& q, std::vector<ResultLine>& lines) {
     const Experiment& experiment = *q.lab.experiment();
@@ -316,6 +338,7 @@ void addHindsight(std::vector<ResultLine>& lines, const Lab& lab) {
     why::recallStaleRead(q, lines);
     why::addCatchUpForSession(q, lines);
     why::addWaitForResend(q, lines);
+    why::addCatchUpsOfElection(q, lines);
     why::addClientsThatStay(q, lines);
 }
 

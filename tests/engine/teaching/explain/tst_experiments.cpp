@@ -184,6 +184,9 @@ private slots:
             "C2's notification about /b waited *, but C2's session survived.", "is waiting");
         add("C1 connect S5~C1 create /a~C1 set /a \"x\"; C2 set /a \"y\" version 7~", "C2 got BADVERSION",
             "reached the leader first");
+        add("servers 3; disk S1 log 1.1-1.2; disk S2 S3 log 1.1-1.4; say \"This is the starting state.\"; start all~",
+            "S1 joined S3 and got the missing writes in a DIFF.", "S2 joined");
+        add("crash S1~C2 create /a~crash S5 S4~start S1; run 9s", "S1 joined S3 and got the missing writes in a DIFF.");
         add("traffic on; run 8s; crash S5~crash S4; run 12s", "on this slowed network");
         add("C1 lock /l read~C2 lock /l read~C1 release /l~", "C2 holds the lock on /l.");
         add("on create fail with NODEEXISTS; C1 create /a~", "C1's create request was rejected", "already existed");
