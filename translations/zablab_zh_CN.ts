@@ -38698,6 +38698,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>Click a power button, or send a request.</source>
         <translation>单击某个电源按钮，或发送一个请求。</translation>
     </message>
+    <message>
+        <source>Correct the table first, or click Cancel.</source>
+        <translation>请先改正表格，或单击“取消”。</translation>
+    </message>
 </context>
 <context>
     <name>zab::EnsembleTable</name>

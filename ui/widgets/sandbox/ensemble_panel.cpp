@@ -32,6 +32,19 @@ QString ensembleSheet(const Theme& theme) {
              ink(Ink::LeadingText), ink(Ink::Border));
 }
 
+/// Input that the panel ignores is passed on to its parents, so the receiver does not tell where it was aimed.
+bool isInputBeside(const QWidget& panel, const QWidget* receiver, const QEvent& event) {
+    switch (event.type()) {
+        case QEvent::Shortcut: return true;
+        case QEvent::KeyPress: return receiver && !panel.isAncestorOf(panel.window()->focusWidget());
+        case QEvent::MouseButtonPress:
+        case QEvent::MouseButtonDblClick:
+        case QEvent::ContextMenu:
+        case QEvent::Wheel: return receiver && !panel.isAncestorOf(receiver) && !receiver->isAncestorOf(&panel);
+        default: return false;
+    }
+}
+
 }  // namespace
 
 QString invitationAtStartingState(const TraceFeed& feed) {
@@ -104,6 +117,7 @@ void EnsemblePanel::finish() {
     if (!std::exchange(m_isOpen, false)) return;
     qApp->removeEventFilter(this);
     m_shell.part<CaptionBar>().setPrompt({});
+    m_shell.messages.withdraw("ensemble");
     m_shell.hide("ensemble");
 }
 
@@ -164,15 +178,23 @@ void EnsemblePanel::applyTheme() {
     if (sheet != styleSheet()) setStyleSheet(sheet);
 }
 
-/// The form's keys work wherever the focus is in the window.
+/// The form's keys work wherever the focus is in the window. While the table is refused, the view shows another state
+/// than the one that was typed, so the rest of the window takes no input.
 bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
-    if (!widget || widget->window() != &m_window || QApplication::activePopupWidget()) return false;
-    const std::function<void()> act = m_form->actionFor(*static_cast<QKeyEvent*>(event));
-    if (!act) return false;
+    const bool isHere = widget ? widget->window() == &m_window : m_window.isActiveWindow();
+    if (!isHere || QApplication::activePopupWidget()) return false;
+    const bool isKey = widget && (event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress);
+    if (const auto act = isKey ? m_form->actionFor(*static_cast<QKeyEvent*>(event)) : nullptr) {
+        event->accept();
+        if (event->type() == QEvent::KeyPress) act();
+        return true;
+    }
+    if (m_form->state() || !isInputBeside(*this, widget, *event) || watched == &m_shell.actions.action("quit"))
+        return false;
+    m_shell.messages.post({"ensemble", tr("Correct the table first, or click Cancel."), UserMessage::Level::Hint,
+                           UserMessage::Until::Timeout});
     event->accept();
-    if (event->type() == QEvent::KeyPress) act();
     return true;
 }
 

@@ -16,7 +16,7 @@ namespace zab {
 class Shell;
 class EnsembleForm;
 
-/// The panel appears in the side drawer. Any other action on the run accepts the ensemble as it is.
+/// The panel appears in the side drawer. Any other action on the run accepts the ensemble, unless the table is refused.
 class EnsemblePanel : public Card {
     Q_OBJECT
 

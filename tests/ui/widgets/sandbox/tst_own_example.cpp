@@ -113,6 +113,28 @@ private slots:
         QVERIFY(shell().isShown("ensemble") && cell("last2").text() == "0x100000009");
     }
 
+    void aRefusedTableStaysUntilItIsCorrected() {
+        typeColumn("last", {"8", "8", "8", "8", "9"});
+        typeColumn("applied", {"", "", "", "", "9"});
+        const QString warning = problem();
+        QVERIFY(!button("use")->isEnabled());
+        click("lecture.ask");
+        QVERIFY(!QApplication::activeModalWidget());
+        click("write");
+        clickPower(1);
+        press(Qt::Key_F5);
+        QVERIFY(shell().isShown("ensemble") && !progress().branch.hasWork() && !shell().mode.state().isPresenting());
+        QCOMPARE(message("ensemble"), "Correct the table first, or click Cancel.");
+        QCOMPARE(caption(), warning);
+        typeColumn("applied", {"8"});
+        cell("applied5").clear();
+        emit cell("applied5").textEdited({});
+        rest();
+        QVERIFY(button("use")->isEnabled());
+        click("write");
+        QVERIFY(!shell().isShown("ensemble") && !shell().messages.find("ensemble"));
+    }
+
     void thePictureKeepsNoHalfTypedEntry() {
         typeColumn("last", {"7", ""});
         for (const char digit : std::string_view("50000")) press(static_cast<Qt::Key>(digit));
