@@ -27430,6 +27430,10 @@ Screenshots: %1, saved in %2</source>
         <source>No better vote arrived, so %1 chose %2.</source>
         <translation>没有更好的选票，于是 %1 选定 %2 为 leader。</translation>
     </message>
+    <message>
+        <source>Each voter first votes for itself.</source>
+        <translation>每台有投票权的服务器都先投给自己。</translation>
+    </message>
 </context>
 <context>
     <name>StudyRecord</name>

@@ -301,6 +301,10 @@ ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
     // An action may be a click in the view, which must not move under the pointer. A partition is drawn in the
     // Overview.
     if (in.command && isOneOf<Partition>(*in.command)) return ViewKind::Overview;
+    // Servers that start together vote for themselves in the same step, and the Overview draws those votes too.
+    const auto isOfFirstVotes = [](const Group& one) { return one.part.topic == VoteForSelf && one.actors.size() > 1; };
+    if (std::get_if<StartServers>(in.command) && !in.world.leader() && std::ranges::any_of(m_groups, isOfFirstVotes))
+        return shown == ViewKind::Overview ? shown : ViewKind::Election;
     // A request has its view before it sets out, so that nothing is rearranged while it travels.
     if (in.command && isOneOf<ClientCall>(*in.command) && in.world.leader()) return m_callView;
     if (in.command) return isOneOf<ClaimLock, StartRecipe, LeaveRecipe>(*in.command) ? ViewKind::Locks : shown;

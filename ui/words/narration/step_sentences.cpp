@@ -279,6 +279,9 @@ QString Narrator::stepSentence(const StepSubject& step) const {
             .arg(tally.needed());
     if (const std::vector<ServerId> crashed = crashedAlongWith(*event, m_trace); crashed.size() > 1)
         return crashSentence(crashed, m_trace.myIds());
+    const auto* start = std::get_if<StartServers>(m_trace.command(*event));
+    if (start && start->servers.size() > 1 && step.election.stage == ElectionStage::VoteForSelf)
+        return paragraphText({headline(*event, naming), StepText::tr("Each voter first votes for itself.")});
     QString own;
     if (!step.isDetail && m_trace.has(step.event)) {
         const StepText text(step, m_trace);

@@ -135,6 +135,18 @@ private slots:
         QVERIFY(!shell().isShown("ensemble") && !shell().messages.find("ensemble"));
     }
 
+    void theFirstStepShowsTheVotesForThemselves() {
+        countedClick("servers3");
+        countedClick("paused");
+        typeColumn("last", {"8", "9", "8"});
+        click("use");
+        QVERIFY(shell().isShown("logs"));
+        press(Qt::Key_PageDown);
+        QVERIFY2(caption().startsWith("All three servers started. Each voter first votes for itself."),
+                 qPrintable(caption()));
+        QVERIFY(shell().isShown("election") && view().subject.election.stage == ElectionStage::VoteForSelf);
+    }
+
     void thePictureKeepsNoHalfTypedEntry() {
         typeColumn("last", {"7", ""});
         for (const char digit : std::string_view("50000")) press(static_cast<Qt::Key>(digit));
