@@ -26599,6 +26599,14 @@ Screenshots: %1, saved in %2</source>
         <source>Starts another ensemble from the same numbers</source>
         <translation>用同样的数字再建一个集群</translation>
     </message>
+    <message>
+        <source>↑, ↓, Enter, 0 in the plots</source>
+        <translation>曲线图中的 ↑、↓、Enter、0</translation>
+    </message>
+    <message>
+        <source>Move the cursor, go to it, or show the whole run. Ctrl+arrow keys zoom and pan.</source>
+        <translation>移动游标、跳到游标处或显示整次运行。Ctrl 加方向键可以缩放和平移。</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -33786,10 +33794,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的快照</translation>
     </message>
     <message>
-        <source>Click to go to this point in the run.</source>
-        <translation>单击可跳到运行中的这个时刻。</translation>
-    </message>
-    <message>
         <source>Click to see why.</source>
         <translation>单击可查看原因。</translation>
     </message>
@@ -34997,6 +35001,10 @@ Screenshots: %1, saved in %2</source>
         <source>needs %1</source>
         <comment>ACKs</comment>
         <translation>需 %1 个</translation>
+    </message>
+    <message>
+        <source>Click to go to this point in the run and open the plots.</source>
+        <translation>单击可跳到这个时刻，并打开曲线图。</translation>
     </message>
 </context>
 <context>
@@ -40755,36 +40763,40 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         </translation>
     </message>
     <message>
-        <source>no commit yet</source>
-        <translation>还没有提交</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>S%1: behind by %2</source>
-        <translation>S%1：落后 %2</translation>
+        <source>Packets in the leader&apos;s queues</source>
+        <translation>leader 队列中的数据包</translation>
     </message>
     <message>
-        <source>queued packets</source>
-        <translation>排队的数据包</translation>
+        <source>Proposals not yet committed</source>
+        <translation>尚未提交的提议</translation>
     </message>
     <message>
-        <source>outstanding proposals</source>
-        <translation>待提交提议</translation>
+        <source>Time from proposal to commit (ms)</source>
+        <translation>从提议到提交的耗时（ms）</translation>
     </message>
     <message>
-        <source>commit latency (ms)</source>
-        <translation>提交延迟（ms）</translation>
+        <source>Commits that a server has not applied</source>
+        <translation>各服务器尚未应用的提交</translation>
     </message>
     <message>
-        <source>zxid lag per server</source>
-        <translation>各服务器的 zxid 落后量</translation>
+        <source>Whole run</source>
+        <translation>整次运行</translation>
     </message>
     <message>
-        <source>Horizontal axis: virtual time in seconds</source>
-        <translation>横轴：虚拟时间（秒）</translation>
+        <source>Values at %1 s. Scroll to zoom, drag to pan, or click to go to a point in the run.</source>
+        <translation>图中是 %1 s 时的数值。滚轮：缩放。拖动：平移。单击：跳到该时刻。</translation>
+    </message>
+    <message>
+        <source>%1: behind by %2</source>
+        <translation>%1：落后 %2 个</translation>
+    </message>
+    <message>
+        <source>no commits</source>
+        <translation>没有提交</translation>
     </message>
 </context>
 <context>

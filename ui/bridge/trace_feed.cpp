@@ -74,7 +74,6 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
         m_movement = std::move(batch.movement);
         emit viewChanged();
     }
-    if (!batch.samples.empty()) emit sampled(batch.samples);
     if (progressed) emit progressChanged();
     for (const Notice& n : batch.notices) emit noticed(n);
     emit batchArrived();

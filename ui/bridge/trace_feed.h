@@ -49,7 +49,6 @@ signals:
     void eventsForgotten(zab::EventId first);                    ///< events before `first` cannot be read any more
     void eventsAppended(zab::EventId first, zab::EventId end);   ///< first..end-1 are new
     void viewChanged();
-    void sampled(const std::vector<zab::PlotSample>& samples);
     void progressChanged();
     void noticed(const zab::Notice& notice);
     void batchArrived();

@@ -88,7 +88,6 @@ struct Batch {
     Movement movement;                   ///< to `view`, from the last other place that was handed over
     std::shared_ptr<const Lab> copyOfRun;   ///< at the moment of `view`, for the explainer; only after SendCopies
     std::vector<Notice> notices;
-    std::vector<PlotSample> samples;     ///< up to `view`, if they were asked for; a newer batch drops them
     Progress progress;
     std::uint64_t answered = 0;          ///< requests that were carried out so far, see EngineThread::posted
     std::vector<std::function<void()>> answers;   ///< to requests that bring a function: the taker calls them, also of a run that is over

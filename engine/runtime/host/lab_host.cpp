@@ -11,7 +11,6 @@
 #include "engine/simulator/world/click.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
-#include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/lab/step_tracker.h"
 #include "engine/teaching/questions/highlights.h"
 
@@ -100,7 +99,7 @@ bool LabHost::admits(const EngineRequest& request) {
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();
     if (isOneOf<StepForwardBy, StepBackBy, GoOn, NextBeat, PreviousBeat, SeekTo, SeekToEvent, SeekToTime, Play, Pause, Cancel>(request)) return true;
-    if (!isOneOf<SamplePlots, SetGateway>(request)) notice(Notice::Kind::ReadOnly, {});   // panels send these two by themselves
+    if (!isOneOf<FetchRun, SetGateway>(request)) notice(Notice::Kind::ReadOnly, {});   // panels send these two by themselves
     return false;
 }
 
@@ -261,7 +260,7 @@ void LabHost::continueStatement(const Statement& statement) {
     });
 }
 
-void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
+void LabHost::carryOutRequest(const FetchRun& r) { m_answers.emplace_back([take = r.take, run = std::make_shared<const Lab>(lab())] { take(run); }); }
 
 void LabHost::carryOutRequest(const SetGateway& r) {
     if (m_gateway && r.options && r.options->address == m_gateway->state().options.address)
@@ -426,7 +425,6 @@ void LabHost::handOver() {
     if (batch.beside) batch.beside->movement = batch.movement, batch.beside->movement.keyframes.clear();
     const bool explainsWin = batch.progress.attempt && batch.progress.attempt->win && !batch.progress.playing;
     if (!m_observed && (m_sendsCopies || explainsWin)) batch.copyOfRun = std::make_shared<const Lab>(lab());
-    batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
     for (Notice& each : batch.notices) each.text = batch.progress.myIds.in(std::move(each.text));
     batch.answers = std::exchange(m_answers, {});

@@ -52,7 +52,7 @@ private:
     void carryOutRequest(const Execute& r);
     void carryOutRequest(const RunStatement& r);
     void continueStatement(const Statement& statement);
-    void carryOutRequest(const SamplePlots& r);
+    void carryOutRequest(const FetchRun& r);
     void carryOutRequest(const SendCopies& r) { m_sendsCopies = r.isOn; }
     void carryOutRequest(const SetGateway& r);
     // Two futures (lab_host_branches.cpp)
@@ -150,7 +150,6 @@ private:
     std::vector<Notice> m_notices;
     std::optional<std::pair<int, std::uint64_t>> m_rest;   ///< the branch and its digest when nothing more would happen
     std::optional<SetChoice> m_glance;
-    std::vector<PlotSample> m_samples;
     bool m_sendsCopies = false;
     std::vector<std::function<void()>> m_answers;
     JournalWriter m_journal;

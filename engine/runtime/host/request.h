@@ -19,6 +19,7 @@
 
 namespace zab {
 
+class Lab;
 struct PlayedRun;
 namespace real { class ObservedRun; }
 
@@ -90,7 +91,6 @@ struct BeginReading { std::int64_t step = 0; int readingMs = 0; bool isAnimated 
 struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
-struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
 struct SendCopies { bool isOn = true; };                      ///< see Batch::copyOfRun
 struct SeekToPlace { RunPlace place; bool isStep = false; };   ///< See Movement::isStep.
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
@@ -102,6 +102,7 @@ struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };
 /// `take` is called by whoever takes the batch, as that of the next one. `saves`: what is in it now never goes by itself.
 struct FetchDocument { std::function<void(Document)> take; bool saves = false; };
 struct FetchScript { std::function<void(const std::string&)> take; };   ///< the shown branch alone
+struct FetchRun { std::function<void(std::shared_ptr<const Lab>)> take; };   ///< a copy of the shown run
 struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(SharedMoment)> take; };
 /// A four-letter word to a server of the shown run. `take` gets the reply as in FetchDocument.
 struct AskWord { ServerId server; std::string word; std::function<void(const std::string&)> take; };
@@ -112,7 +113,7 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 struct SetGateway { std::optional<GatewayOptions> options; };
 
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, BeginAction, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
+                                Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, FetchRun,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
                                 OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion, BeginReading,
                                 PlayToResult, SeekToResult, RemoveEnsemble, RestoreEnsemble, SwapEnsembles>;

@@ -6,6 +6,7 @@
 #include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/log_view.h"
 #include "engine/simulator/lab/past_view.h"
+#include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/facts/reach.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/ops/auth.h"
@@ -367,44 +368,6 @@ void showClients(ClusterView& v, const World& world) {
     }
 }
 
-// The median time from proposal to commit over the last commits in sight.
-SimTime commitLatency(const Trace& trace) {
-    constexpr EventId kWindow = 60000;        // under load tens of thousands of events lie between a proposal and its commit
-    constexpr std::size_t kCommits = 31;
-    if (!trace.keeps()) return {};
-    std::vector<std::pair<std::int64_t, SimTime>> commits;
-    std::vector<std::int64_t> latencies;
-    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > trace.size() - kWindow && latencies.size() < kCommits; --id) {
-        const Event& e = trace.at(id);
-        if (e.kind == EventKind::Committed && commits.size() < kCommits) commits.emplace_back(e.args[0], e.time);
-        if (e.kind != EventKind::ProposalMade) continue;
-        for (const auto& [zxid, time] : commits)
-            if (zxid == e.args[0]) latencies.push_back((time - e.time).us);
-    }
-    if (latencies.empty()) return {};
-    std::nth_element(latencies.begin(), latencies.begin() + static_cast<std::ptrdiff_t>(latencies.size() / 2), latencies.end());
-    return usec(latencies[latencies.size() / 2]);
-}
-
-void sample(ClusterView& v, const Trace& trace) {
-    v.sample.time = v.now;
-    v.sample.queuedPackets = std::ranges::count_if(v.packets, [&v](const PacketView& p) {   // as the views draw the FIFO queues
-        const bool isQueued = p.from.isServer() && p.to.isServer() && p.type >= MessageType::FollowerInfo && p.type < MessageType::Connect;
-        return isQueued && p.type != MessageType::Ping && serverIn(v, p.from)->state == ServerState::Leading;
-    });
-    Zxid newest;
-    for (const ServerView& s : v.servers) {
-        newest = std::max(newest, s.lastCommitted);
-        if (s.id == v.leader) v.sample.outstandingProposals = static_cast<std::int64_t>(s.outstanding.size());
-    }
-    for (const ServerView& s : v.servers) {
-        std::int64_t lag = newest.counter();
-        if (s.lastProcessed.epoch() == newest.epoch()) lag = std::max<std::int64_t>(0, newest.value - s.lastProcessed.value);
-        v.sample.lag.push_back(s.serving ? lag : -1);
-    }
-    v.sample.commitLatency = commitLatency(trace);
-}
-
 }  // namespace
 
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker) {
@@ -443,7 +406,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
         v.properties.push_back(std::move(p));
     }
     for (const ViolationFound& f : checker.violations()) v.properties[static_cast<std::size_t>(f.property)].violated = f.event;
-    sample(v, trace);
+    v.sample = plotSampleOf(world, trace);
     return v;
 }
 

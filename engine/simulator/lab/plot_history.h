@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recomputes the samples of the live plots for a part of the run that was skipped.
+// The numbers of the plots: those of the present, and those of any part of the run, which are computed again.
 #pragma once
 
+#include "engine/core/base/slices.h"
 #include "engine/simulator/lab/lab.h"
 
 namespace zab {
 
-/// Returns samples for the last `length` of virtual time, oldest first and ending with the present. It replays at most
-/// 100,000 steps on a copy, so under heavy load the samples cover less time.
-std::vector<PlotSample> plotHistory(const Lab& lab, SimTime length);
+PlotSample plotSampleOf(const World& world, const Trace& trace);
+
+/// Appends a sample that holds until `until`. One that holds for less than `grain` only raises the last sample, if both
+/// are in the same grain of time. So there are at most two samples for each grain, and no peak is lost.
+void addPlotSample(std::vector<PlotSample>& samples, const PlotSample& sample, SimTime until, SimTime grain);
+
+/// Replays a copy of the run, which may have been rewound to before `to`. The first sample is at `from`.
+Slices<std::vector<PlotSample>> plotHistory(std::shared_ptr<const Lab> run, SimTime from, SimTime to, SimTime grain);
 
 }  // namespace zab

@@ -92,7 +92,8 @@ ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double f
     constexpr std::size_t kMostMoments = 4096;
     ChartMarks marks{from, to};
     const auto& moments = trace.moments();
-    const std::size_t end = moments.partitionPoint([&trace](const Event& e) { return e.id < trace.size(); });
+    const std::size_t end =
+        moments.partitionPoint([&](const Event& e) { return e.id < trace.size() && chartSeconds(e.time) <= to; });
     for (std::size_t i = end; i > moments.first() && end - i < kMostMoments && marks.faults.size() < kMostChartedFaults;
          --i) {
         if (chartSeconds(moments[i - 1].time) < from) break;
@@ -100,13 +101,14 @@ ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double f
     }
     for (const Outage& outage : cluster.commits.outages) {
         const double until = chartSeconds(std::min(outage.to, cluster.now));
-        if (until <= from || outage.length(cluster.now) < msec(1)) continue;
+        if (until <= from || chartSeconds(outage.from) > to || outage.length(cluster.now) < msec(1)) continue;
         const QString length = outageText(outage.length(cluster.now));
         QString text = ChartText::tr("writes stopped for %1");
         // A heal gives the leader its quorum back at once, but writes may still wait for TCP to resend its packets.
         if (!outage.isOver()) text = ChartText::tr("no commits for %1");
         else if (trace.roleOf(outage.end) != CommandRole::None) text = ChartText::tr("no working leader for %1");
-        marks.outages.push_back({std::max(from, chartSeconds(outage.from)), until, text.arg(length), length});
+        marks.outages.push_back(
+            {std::max(from, chartSeconds(outage.from)), std::min(until, to), text.arg(length), length});
     }
     std::ranges::reverse(marks.outages);
     return marks;

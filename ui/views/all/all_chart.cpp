@@ -80,7 +80,7 @@ QRectF drawChartToggles(Canvas& canvas, const ViewInput& in, QRectF line, bool i
 /// Things without shapes, which lie over the chart and make it clickable.
 void addChartTargets(Canvas& canvas, const ChartMarks& marks, const QRectF& plot) {
     canvas.begin({}, {HitKind::Chart}, plot);
-    canvas.describe(ViewText::tr("Click to go to this point in the run."));
+    canvas.describe(ViewText::tr("Click to go to this point in the run and open the plots."));
     const auto xOf = [&](double time) {
         return plot.left() + (time - marks.from) / (marks.to - marks.from) * plot.width();
     };

@@ -112,6 +112,9 @@ void addSimulatorPanels(Shell& shell) {
                     .rank = 4,
                     .keys = "Alt+O",
                     .widget = new PlotPanel(bench)});
+    shell.actions.addKeyHelp(
+        QT_TRANSLATE_NOOP("Shell", "↑, ↓, Enter, 0 in the plots"),
+        QT_TRANSLATE_NOOP("Shell", "Move the cursor, go to it, or show the whole run. Ctrl+arrow keys zoom and pan."));
     auto* properties = withDetails(shell, new PropertyPanel(bench));
     properties->addAction(&shell.actions.action("run.toViolation"));
     shell.addPanel({.id = "property",

@@ -1,213 +1,265 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/plot_panel.h"
 
-#include "engine/simulator/lab/cluster_view.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/bridge/trace_feed.h"
-#include "ui/words/text/event_text.h"
+#include "ui/drawing/theme/server_colors.h"
 #include "ui/views/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/pointer_watch.h"
 #include "ui/widgets/controls/run_plot.h"
+#include "ui/words/text/event_text.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
 #include <qcustomplot.h>
-
-#include <algorithm>
 
 namespace zab {
 namespace {
 
-constexpr int kReplotMs = 100;
-constexpr int kMostPoints = 20000;
-constexpr double kShownSeconds = 10;   ///< virtual
-constexpr Ink kLines[] = {Ink::Following, Ink::Leading, Ink::Looking, Ink::Down, Ink::Sync, Ink::Observing, Ink::Text, Ink::TextSoft, Ink::Accent};
-constexpr Qt::PenStyle kStyles[] = {Qt::SolidLine, Qt::DashLine};
+SimTime plotTime(double seconds) { return usec(qRound64(seconds * 1e6)); }
+
+/// Keeps the digits of `value` that are among the first three of `size`.
+double roundedForPlot(double value, double size) {
+    const double unit = std::pow(10, std::floor(std::log10(size)) - 2);
+    return std::round(value / unit) * unit;
+}
 
 }  // namespace
 
-PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent) : Card(parent), m_bench(bench), m_soon(new QTimer(this)) {
-    build();
-    retranslate();
-    applyTheme();
-    m_soon->setSingleShot(true);
-    m_soon->setInterval(kReplotMs);
-    connect(m_soon, &QTimer::timeout, this, &PlotPanel::replot);
-    connect(&m_bench.feed, &TraceFeed::traceCleared, this, &PlotPanel::clear);
-    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &PlotPanel::onView);
-    connect(&m_bench.feed, &TraceFeed::sampled, this, [this](const std::vector<PlotSample>& samples) {
-        clear();
-        for (const PlotSample& sample : samples) take(sample);
-        m_jumped = false;
+PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
+    : Card(parent), m_bench(bench), m_note(new ElidedLabel), m_whole(new QCheckBox) {
+    auto *plots = new QHBoxLayout, *bar = new QHBoxLayout;
+    for (Cell& cell : m_cells) plots->addLayout(buildCell(cell), 1);
+    QCustomPlot& lag = *m_cells[Lag].plot;
+    lag.plotLayout()->addElement(1, 0, lag.legend);
+    lag.plotLayout()->setRowStretchFactor(1, 0.001);
+    lag.plotLayout()->setRowSpacing(0);
+    lag.legend->setRowSpacing(0);
+    lag.legend->setVisible(true);
+    lag.legend->setBorderPen(Qt::NoPen);
+    lag.legend->setBrush(Qt::NoBrush);
+    lag.legend->setMargins({});
+    lag.legend->setIconSize(10, 8);
+    bar->addWidget(m_note, 1);
+    bar->addWidget(m_whole);
+    column()->addLayout(plots, 1);
+    column()->addLayout(bar);
+    m_soon.setSingleShot(true);
+    m_soon.setInterval(100);  // Ten pictures a second are enough while the run plays.
+    connect(&m_soon, &QTimer::timeout, this, [this] {
+        m_isStale = visibleRegion().isEmpty();
+        if (!m_isStale) m_samples.refine(plotTime(m_from), plotTime(m_from + span()));
+        replot();
     });
+    connect(m_whole, &QCheckBox::clicked, this, [this] {
+        m_span = kUsualSeconds;
+        showRange(m_now - span(), span());
+    });
+    connect(&m_bench.client, &LabClient::scriptChanged, this, [this] { m_span = kUsualSeconds; });
     connect(&m_bench.lens, &Lens::pointedChanged, this, &PlotPanel::replotSoon);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &PlotPanel::applyTheme);
-}
-
-PlotPanel::~PlotPanel() = default;
-
-int PlotPanel::points(int plot) const {
-    const QCustomPlot* p = m_cells[static_cast<std::size_t>(plot)].plot;
-    return p->graphCount() ? p->graph(0)->dataCount() : 0;
-}
-
-void PlotPanel::build() {
-    auto* row = new QHBoxLayout;
-    row->setSpacing(16);
-    for (Cell& cell : m_cells) {
-        auto* side = new QVBoxLayout;
-        side->setSpacing(2);
-        cell.name = new QLabel;
-        cell.name->setObjectName(QStringLiteral("soft"));
-        cell.value = new QLabel;
-        cell.plot = newRunPlot();
-        cell.plot->setMinimumSize(90, 44);
-        cell.plot->setSelectionTolerance(0);
-        cell.plot->axisRect()->setAutoMargins(QCP::MarginSides(QCP::msLeft) | QCP::msBottom);
-        cell.pointed = new QCPItemStraightLine(cell.plot);
-        new PointerWatch(*cell.plot, m_bench.lens, [this, axis = cell.plot->xAxis](QPoint point) {
-            const EventId event = eventsUpTo(m_bench.feed.trace(), usec(qRound64(axis->pixelToCoord(point.x()) * 1e6))) - 1;
-            return m_bench.feed.trace().has(event) ? Selection::ofEvent(event) : Selection();
-        });
-        side->addWidget(cell.name);
-        side->addWidget(cell.value);
-        side->addWidget(cell.plot, 1);
-        row->addLayout(side, 1);
-    }
-    column()->addLayout(row, 1);
-    for (int plot = 0; plot < Lag; ++plot) addLine(static_cast<Plot>(plot));
-}
-
-void PlotPanel::addLine(Plot plot) {
-    // A value stays until the next sample: a slope between two of them would show what never was.
-    m_cells[plot].plot->addGraph()->setLineStyle(QCPGraph::lsStepLeft);
-}
-
-void PlotPanel::setLines(int servers) {
-    QCustomPlot* plot = m_cells[Lag].plot;
-    if (plot->graphCount() == servers) return;
-    plot->clearGraphs();
-    for (int s = 0; s < servers; ++s) addLine(Lag);
+    retranslate();
     applyTheme();
+}
+
+QLayout* PlotPanel::buildCell(Cell& cell) {
+    QCustomPlot* plot = newRunPlot();
+    cell = {new ElidedLabel, new ElidedLabel, plot, new QCPItemStraightLine(plot)};
+    cell.name->setObjectName(QStringLiteral("soft"));
+    plot->setMinimumSize(90, 44);
+    plot->setFocusPolicy(Qt::StrongFocus);
+    plot->setPlottingHints(QCP::phCacheLabels);
+    plot->setNotAntialiasedElements(QCP::AntialiasedElements(QCP::aePlottables) | QCP::aeLegendItems);
+    plot->setInteractions(QCP::Interactions(QCP::iRangeDrag) | QCP::iRangeZoom);
+    plot->axisRect()->setRangeDrag(Qt::Horizontal);
+    plot->axisRect()->setRangeZoom(Qt::Horizontal);
+    plot->axisRect()->setRangeZoomFactor(1 / 1.5);
+    plot->axisRect()->setAutoMargins(QCP::msBottom);  // Another left margin would move the time under the pointer.
+    plot->installEventFilter(this);
+    connect(plot->xAxis, qOverload<const QCPRange&>(&QCPAxis::rangeChanged), this, [this, plot](QCPRange range) {
+        if (range != QCPRange(m_from, m_from + span())) showRange(range.lower, range.size(), plot);
+    });
+    const auto timeAt = [plot](QPointF point) { return plot->xAxis->pixelToCoord(point.x()); };
+    connect(plot, &QCustomPlot::mouseWheel, this, [=, this](QWheelEvent* e) { m_cursor = timeAt(e->position()); });
+    connect(plot, &QCustomPlot::mousePress, this, [this](QMouseEvent* event) { m_pressedAt = event->pos(); });
+    connect(plot, &QCustomPlot::mouseMove, this, [this, timeAt](QMouseEvent* event) {
+        if (event->buttons() == Qt::NoButton) pointAt(timeAt(event->pos()));
+    });
+    connect(plot, &QCustomPlot::mouseRelease, this, [this, timeAt](QMouseEvent* e) {
+        pointAt(timeAt(e->pos()), e->button() == Qt::LeftButton && (e->pos() - m_pressedAt).manhattanLength() <= 3);
+    });
+    new PointerWatch(*plot, m_bench.lens, [this, timeAt](QPoint point) {
+        const EventId event = eventsUpTo(m_bench.feed.trace(), plotTime(timeAt(point))) - 1;
+        return m_bench.feed.trace().has(event) ? Selection::ofEvent(event) : Selection();
+    });
+    auto* layout = new QVBoxLayout;
+    layout->setSpacing(2);
+    for (QLabel* label : {cell.name, cell.value}) layout->addWidget(label);
+    layout->addWidget(plot, 1);
+    return layout;
+}
+
+void PlotPanel::retranslate() {
+    m_cells[Queue].name->setText(tr("Packets in the leader's queues"));
+    m_cells[Outstanding].name->setText(tr("Proposals not yet committed"));
+    m_cells[Latency].name->setText(tr("Time from proposal to commit (ms)"));
+    m_cells[Lag].name->setText(tr("Commits that a server has not applied"));
+    for (Cell& cell : m_cells) cell.plot->setAccessibleName(cell.name->text());
+    m_whole->setText(tr("Whole run"));
+    replotSoon();
 }
 
 void PlotPanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     for (Cell& cell : m_cells) {
         cell.value->setFont(theme.font(FontRole::Strong, 1.1));
-        QCustomPlot* p = cell.plot;
-        applyThemeTo(*p, theme);
-        const int line = QFontMetrics(p->xAxis->tickLabelFont()).height();
-        p->axisRect()->setMargins(QMargins(0, line + 2, line, 0));
-        cell.pointed->setPen(QPen(theme.color(Ink::Text), 1, Qt::DashLine));
-        for (int g = 0; g < p->graphCount(); ++g) {
-            const Ink ink = &cell == &m_cells[Lag] ? kLines[static_cast<std::size_t>(g) % std::size(kLines)] : Ink::Following;
-            // 1 px: anything wider costs twenty times as much here.
-            p->graph(g)->setPen(QPen(theme.color(ink), 1, kStyles[(static_cast<std::size_t>(g) / std::size(kLines)) % 2]));
-        }
+        applyThemeTo(*cell.plot, theme);
+        const int line = QFontMetrics(cell.plot->xAxis->tickLabelFont()).height();
+        cell.plot->axisRect()->setMargins(QMargins(line * 2 + 6, line + 4, line, 0));
+        cell.plot->legend->setFont(cell.plot->xAxis->tickLabelFont());
+        cell.plot->clearGraphs();  // They come back in the new colors.
+        cell.cursor->setPen(QPen(theme.color(Ink::Text), 1, Qt::DashLine));
     }
     replotSoon();
 }
 
-void PlotPanel::add(Plot plot, int line, double time, double value) {
-    QCPGraph* graph = m_cells[plot].plot->graph(line);
-    graph->addData(time, value);
-    if (graph->dataCount() > kMostPoints) graph->data()->removeBefore(time - 2 * kShownSeconds);
-}
-
-void PlotPanel::take(const PlotSample& sample) {
-    const double time = static_cast<double>(sample.time.us) / 1e6;
-    setLines(static_cast<int>(sample.lag.size()));
-    if (time < m_newest)   // stepped back: what comes later has not happened
-        for (Cell& cell : m_cells)
-            for (int g = 0; g < cell.plot->graphCount(); ++g) cell.plot->graph(g)->data()->removeAfter(time);
-    m_newest = time;
-    add(Queue, 0, time, static_cast<double>(sample.queuedPackets));
-    add(Outstanding, 0, time, static_cast<double>(sample.outstandingProposals));
-    const auto isOut = [&sample](const Outage& outage) { return sample.time > outage.from && sample.time < outage.to; };
-    if (std::ranges::any_of(m_bench.feed.view()->commits.outages, isOut)) add(Latency, 0, time, qQNaN());
-    else if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
-    for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, sample.lag[s] < 0 ? qQNaN() : static_cast<double>(sample.lag[s]));
-}
-
-void PlotPanel::onView() {
-    const ClusterView& view = *m_bench.feed.view();
-    if (m_newest < 0) m_step = 0;
-    if (view.step < m_step || (!view.playing && view.step > m_step + 1)) m_jumped = true;
-    m_step = view.step;
-    take(view.sample);
-    showValues();
+/// The range moves along with the present, but Play does not take it away from a part that the user has panned to.
+void PlotPanel::followRun() {
+    const double before = std::exchange(m_now, chartSeconds(m_bench.feed.view()->now));
+    if (m_now != before && !underMouse()) m_cursor.reset();
+    const bool isPlay = std::exchange(m_wasPlaying, m_bench.feed.view()->playing) || m_wasPlaying;
+    if (m_now != before && (!isPlay || (before >= m_from && before <= m_from + span() * 1.001)))
+        m_from = m_now < m_from ? m_now - span() / 2 : std::max(m_from, m_now - span());
+    m_from = std::clamp(m_from, 0.0, end() - span());
     replotSoon();
 }
 
-void PlotPanel::replotSoon() {
-    m_fresh = true;
-    if (!m_soon->isActive()) m_soon->start();
-}
-
-void PlotPanel::showValues() {
-    const PlotSample& sample = m_bench.feed.view()->sample;
-    m_cells[Queue].value->setText(tr("%n packets", nullptr, static_cast<int>(sample.queuedPackets)));
-    m_cells[Outstanding].value->setText(QString::number(sample.outstandingProposals));
-    m_cells[Latency].value->setText(sample.commitLatency.us ? durationText(sample.commitLatency) : tr("no commit yet"));
-    const auto worst = std::max_element(sample.lag.begin(), sample.lag.end());
-    if (worst == sample.lag.end() || *worst <= 0) m_cells[Lag].value->setText(tr("none"));
-    else m_cells[Lag].value->setText(tr("S%1: behind by %2").arg(m_bench.feed.myIds().of(ServerId{static_cast<std::int32_t>(worst - sample.lag.begin() + 1)})).arg(*worst));
-}
-
-void PlotPanel::replot() {
-    if (!isVisible() || !m_fresh) return;
-    m_fresh = false;
-    if (m_jumped && !visibleRegion().isEmpty() && !m_bench.feed.waits() && !m_bench.feed.progress().broken) m_bench.client.post(SamplePlots{sec(qRound(kShownSeconds))});
-    const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
-    const double seconds = pointed ? static_cast<double>(pointed->time.us) / 1e6 : 0;
-    const ChartMarks marks = chartMarksOf(*m_bench.feed.view(), m_bench.feed.trace(), std::max(0.0, m_newest - kShownSeconds), std::max(m_newest, 0.05));
-    for (Cell& cell : m_cells) {
-        cell.pointed->setVisible(pointed != nullptr);
-        cell.pointed->point1->setCoords(seconds, 0);
-        cell.pointed->point2->setCoords(seconds, 1);
-        QCustomPlot* p = cell.plot;
-        double top = 1;
-        for (int g = 0; g < p->graphCount(); ++g) {
-            bool found = false;
-            const QCPRange range = p->graph(g)->getValueRange(found, QCP::sdBoth, QCPRange(marks.from, marks.to));
-            if (found) top = std::max(top, range.upper);
-        }
-        showChartMarks(*p, marks, chartTopFor(top * 1.05), p->width() > 14 * p->axisRect()->margins().top() ? 6 : 4, m_bench.appearance.theme());
-        p->replot(QCustomPlot::rpQueuedReplot);
+void PlotPanel::showRange(double from, double seconds, const QCustomPlot* moved) {
+    if (std::abs(seconds / span() - 1) > 0.001) {
+        m_whole->setChecked(seconds >= end());
+        m_span = std::max(seconds, kLeastSeconds);
     }
+    m_from = std::clamp(from - (std::max(seconds, kLeastSeconds) - seconds) / 2, 0.0, end() - span());
+    replot(moved);
+    m_soon.start();  // The details are replayed once the range rests.
 }
 
-void PlotPanel::clear() {
-    for (Cell& cell : m_cells)
-        for (int g = 0; g < cell.plot->graphCount(); ++g) cell.plot->graph(g)->data()->clear();
-    m_newest = -1;
-}
-
-void PlotPanel::retranslate() {
-    m_cells[Queue].name->setText(tr("queued packets"));
-    m_cells[Outstanding].name->setText(tr("outstanding proposals"));
-    m_cells[Latency].name->setText(tr("commit latency (ms)"));
-    m_cells[Lag].name->setText(tr("zxid lag per server"));
-    for (Cell& cell : m_cells) {
-        cell.plot->setAccessibleName(cell.name->text());
-        cell.plot->setToolTip(tr("Horizontal axis: virtual time in seconds"));
-    }
-    showValues();
-}
-
-/// From behind a tab it comes without a show event.
-void PlotPanel::paintEvent(QPaintEvent* event) {
-    Card::paintEvent(event);
-    if (m_jumped && !m_bench.feed.progress().broken) replotSoon();
-}
-
-void PlotPanel::showEvent(QShowEvent* event) {
-    Card::showEvent(event);
-    m_fresh = true;
+void PlotPanel::pointAt(std::optional<double> time, bool goesThere) {
+    m_cursor = time ? std::clamp(roundedForPlot(*time, span() / 2), m_from, m_from + span()) : time;
     replot();
+    if (m_cursor && goesThere) m_bench.client.ask(SeekToTime{plotTime(*m_cursor)});
+}
+
+/// The keys are those of the timeline. Left and Right still move the run.
+std::function<void()> PlotPanel::actionOf(QKeyCombination key) {
+    const double length = span(), at = std::clamp(m_cursor.value_or(m_now), m_from, m_from + length);
+    switch (key.toCombined() & ~(int{Qt::SHIFT} | int{Qt::KeypadModifier})) {
+        case int{Qt::CTRL} + Qt::Key_Up: return [=, this] { showRange((m_from + at) / 2, length / 2); };
+        case int{Qt::CTRL} + Qt::Key_Down: return [=, this] { showRange(2 * m_from - at, length * 2); };
+        case int{Qt::CTRL} + Qt::Key_Left: return [=, this] { showRange(m_from - length / 4, length); };
+        case int{Qt::CTRL} + Qt::Key_Right: return [=, this] { showRange(m_from + length / 4, length); };
+        case Qt::Key_Up: return [=, this] { pointAt(at - length / 50); };
+        case Qt::Key_Down: return [=, this] { pointAt(at + length / 50); };
+        case Qt::Key_0: return [this] { m_whole->click(); };
+        case Qt::Key_Enter:
+        case Qt::Key_Return: return m_cursor ? [=, this] { pointAt(at, true); } : std::function<void()>();
+        default: return {};
+    }
+}
+
+bool PlotPanel::eventFilter(QObject*, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Leave || type == QEvent::FocusOut || type == QEvent::Show) pointAt({});
+    if (type == QEvent::Resize || (type == QEvent::Paint && m_isStale)) replotSoon();  // A tab sends no show event.
+    if (type != QEvent::ShortcutOverride && type != QEvent::KeyPress) return false;
+    const std::function<void()> act = actionOf(static_cast<QKeyEvent*>(event)->keyCombination());
+    if (act && type == QEvent::KeyPress) act();
+    event->setAccepted(act != nullptr);
+    return act != nullptr;
+}
+
+/// NaN where there is no value, which leaves a gap in the line.
+double PlotPanel::valueOf(const PlotSample& sample, int plot, int line) const {
+    std::int64_t count = plot == Queue ? sample.queuedPackets : sample.outstandingProposals;
+    if (plot == Lag) count = line < std::ssize(sample.lag) ? sample.lag[line] : -1;
+    if (plot != Latency) return count < 0 ? qQNaN() : static_cast<double>(count);
+    const std::vector<Outage>& outages = m_samples.latestView().commits.outages;
+    const auto outage = std::ranges::upper_bound(outages, sample.time, {}, &Outage::to);
+    const bool isOut = outage != outages.end() && outage->from <= sample.time;
+    return isOut || sample.commitLatency == SimTime() ? qQNaN() : chartSeconds(sample.commitLatency) * 1000;
+}
+
+/// Returns the top of an axis that holds them.
+double PlotPanel::setLines(const std::vector<PlotSample>& samples, int plot) {
+    const Theme& theme = m_bench.appearance.theme();
+    QCustomPlot& widget = *m_cells[plot].plot;
+    const int lines = plot == Lag ? static_cast<int>(m_samples.latestView().sample.lag.size()) : 1;
+    if (widget.graphCount() > lines) widget.clearGraphs();
+    while (widget.graphCount() < lines) {
+        QCPGraph* graph = widget.addGraph();
+        const QColor own = candidateColor(ServerId{widget.graphCount()}, theme.isDark());
+        graph->setPen(QPen(plot == Lag ? own : theme.color(Ink::FollowingText), 0));  // A wider pen is far slower.
+        graph->setLineStyle(QCPGraph::lsStepLeft);  // A slope between two samples would show what never was.
+        graph->setAdaptiveSampling(false);          // It would close the gaps.
+        widget.legend->itemWithPlottable(graph)->setTextColor(own);
+    }
+    double highest = 1;
+    for (int line = 0; line < lines; ++line) {
+        QVector<QCPGraphData> points;
+        double last = qQNaN();
+        for (const PlotSample& sample : samples) {
+            const double value = valueOf(sample, plot, line);
+            if (value != std::exchange(last, value)) points.append({chartSeconds(sample.time), value});
+            highest = std::fmax(highest, value);
+        }
+        points.append({std::min(m_from + span(), chartSeconds(m_samples.latestView().now)), last});
+        widget.graph(line)->data()->set(points, true);
+    }
+    return chartTopFor(highest * 1.05);
+}
+
+/// They are those at the pointer, at an event that is pointed at in another view, or else of the present.
+void PlotPanel::showValues(const std::vector<PlotSample>& samples) {
+    const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
+    double time = m_cursor.value_or(pointed ? chartSeconds(pointed->time) : m_now);
+    const auto next = std::ranges::upper_bound(samples, plotTime(time), {}, &PlotSample::time);
+    if (next == samples.begin() || time < m_from || time > m_from + span()) time = m_now;
+    const PlotSample& sample = time == m_now ? m_bench.feed.view()->sample : next[-1];
+    m_note->setText(tr("Values at %1 s. Scroll to zoom, drag to pan, or click to go to a point in the run.")
+                        .arg(roundedForPlot(time, std::min(span() / 2, 50.0)), 0, 'g', 10));
+    QCustomPlot& lags = *m_cells[Lag].plot;
+    QString worst = tr("none");
+    for (int line = 0, most = 0; line < lags.graphCount(); ++line) {
+        const QString name = actorText(ServerId{line + 1}, m_samples.latestTrace());
+        const int lag = static_cast<int>(std::fmax(-1, valueOf(sample, Lag, line)));
+        lags.graph(line)->setName(name + ": " + (lag < 0 ? QStringLiteral("–") : QString::number(lag)));
+        if (lag > std::exchange(most, std::max(most, lag))) worst = tr("%1: behind by %2").arg(name).arg(lag);
+    }
+    lags.legend->setWrap(std::max(1, lags.width() / (QFontMetrics(lags.legend->font()).height() * 3 + 16)));
+    lags.legend->setFillOrder(QCPLegend::foColumnsFirst);
+    const double latency = valueOf(sample, Latency) / 1000;
+    const std::array values{
+        tr("%n packets", nullptr, static_cast<int>(sample.queuedPackets)), QString::number(sample.outstandingProposals),
+        std::isnan(latency) ? tr("no commits") : durationText(plotTime(roundedForPlot(latency, latency))), worst};
+    for (int i = 0; i < PlotCount; ++i) {
+        m_cells[i].value->setText(sample.queuedPackets < 0 ? QStringLiteral("…") : values[i]);
+        m_cells[i].cursor->point1->setCoords(time, 0);
+        m_cells[i].cursor->point2->setCoords(time, 1);
+    }
+}
+
+/// QCustomPlot itself replots the plot that the mouse has `moved`.
+void PlotPanel::replot(const QCustomPlot* moved) {
+    if (!isVisible()) return;
+    const SimTime pixel = plotTime(span() / m_cells[Queue].plot->width()) + usec(1);
+    const std::vector<PlotSample> samples = m_samples.samples(plotTime(m_from), plotTime(m_from + span()), pixel);
+    const ChartMarks marks = chartMarksOf(m_samples.latestView(), m_samples.latestTrace(), m_from, m_from + span());
+    const int ticks = m_cells[Queue].plot->width() > 14 * m_cells[Queue].plot->axisRect()->margins().top() ? 6 : 4;
+    for (int i = 0; i < PlotCount; ++i)
+        showChartMarks(*m_cells[i].plot, marks, setLines(samples, i), ticks, m_bench.appearance.theme());
+    showValues(samples);
+    for (Cell& cell : m_cells)
+        if (cell.plot != moved) cell.plot->replot(QCustomPlot::rpQueuedRefresh);
 }
 
 }  // namespace zab

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Live plots over virtual time: queued packets, outstanding proposals, commit latency, how far each server lags.
+// Four plots over one range of simulated time: queued packets, outstanding proposals, commit latency and each lag.
 #pragma once
 
+#include "ui/bridge/plot_feed.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"
 
-#include <QTimer>
-
-#include <array>
+#include <QCheckBox>
 
 class QCPItemStraightLine;
 class QCustomPlot;
@@ -15,50 +14,54 @@ class QLabel;
 
 namespace zab {
 
-struct PlotSample;
-
 class PlotPanel : public Card {
     Q_OBJECT
 
 public:
     explicit PlotPanel(const Workbench& bench, QWidget* parent = nullptr);
-    ~PlotPanel() override;
 
-    /// Points in the first line of a plot; for tests.
-    int points(int plot) const;
+    /// The plots show all that there is to know of their range.
+    bool isSettled() const { return !m_isStale && !m_soon.isActive() && !m_samples.isRefining(); }
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
-    void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     enum Plot { Queue, Outstanding, Latency, Lag, PlotCount };
     struct Cell {
-        QLabel* name = nullptr;
-        QLabel* value = nullptr;
+        QLabel *name = nullptr, *value = nullptr;
         QCustomPlot* plot = nullptr;
-        QCPItemStraightLine* pointed = nullptr;   ///< the time of what is under the pointer, here or elsewhere
+        QCPItemStraightLine* cursor = nullptr;
     };
-    void build();
+    static constexpr double kUsualSeconds = 10, kLeastSeconds = 0.005;
+
+    QLayout* buildCell(Cell& cell);
     void retranslate() final;
     void applyTheme();
-    void onView();
-    void take(const PlotSample& sample);
-    void add(Plot plot, int line, double time, double value);
-    void addLine(Plot plot);
-    void setLines(int servers);
-    void showValues();
-    void clear();
-    void replotSoon();
-    void replot();
+    double end() const { return std::max(0.05, static_cast<double>(m_samples.latestView().now.us) / 1e6); }
+    double span() const { return m_whole->isChecked() ? end() : std::min(m_span, end()); }
+    void followRun();
+    void showRange(double from, double seconds, const QCustomPlot* moved = nullptr);
+    void pointAt(std::optional<double> time, bool goesThere = false);
+    std::function<void()> actionOf(QKeyCombination key);
+    double valueOf(const PlotSample& sample, int plot, int line = 0) const;
+    double setLines(const std::vector<PlotSample>& samples, int plot);
+    void showValues(const std::vector<PlotSample>& samples);
+    void replotSoon() {
+        if (!m_soon.isActive()) m_soon.start();
+    }
+    void replot(const QCustomPlot* moved = nullptr);
 
     Workbench m_bench;
+    PlotFeed m_samples{m_bench.client, m_bench.feed, [this] { followRun(); }};
     std::array<Cell, PlotCount> m_cells;
-    QTimer* m_soon;     ///< ten pictures a second are enough
-    double m_newest = -1;
-    std::int64_t m_step = 0;
-    bool m_jumped = false;   ///< over steps that have no points yet
-    bool m_fresh = false;
+    QLabel* m_note;
+    QCheckBox* m_whole;
+    QTimer m_soon;
+    double m_from = 0, m_span = kUsualSeconds, m_now = 0;  ///< in seconds
+    std::optional<double> m_cursor;
+    QPoint m_pressedAt;
+    bool m_isStale = true, m_wasPlaying = false;
 };
 
 }  // namespace zab

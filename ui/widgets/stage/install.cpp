@@ -54,6 +54,7 @@ void connectStage(Shell& shell, TwinStages& stages) {
         if (target.kind != HitKind::Chart && target.kind != HitKind::Outage) return;
         shell.bench.client.pause();
         shell.bench.client.ask(SeekToTime{usec(static_cast<std::int64_t>(target.sequence))});
+        if (target.kind == HitKind::Chart) shell.show("plot");
         if (target.kind != HitKind::Outage) return;
         shell.bench.lens.select({});  // the drawer then explains the ensemble
         shell.show("details");

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The controls and the values of the panels Znodes, Events, Plots and Safety properties.
+// The controls and the values of the panels Znodes, Events and Safety properties.
 #include "tests/engine/runtime/host/hole_in_a_log.h"
 #include "tests/ui/widgets/controls_fixture.h"
 #include "ui/widgets/inspect/event_panel.h"
-#include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/inspect/property_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
 
-#include <qcustomplot.h>
 #include <QTableView>
 #include <QTreeView>
 
@@ -31,14 +29,6 @@ class TestPanelControls : public ControlsFixture {
     }
     bool lists(EventKind kind) const {
         return std::ranges::any_of(listedEvents(), [&](EventId id) { return trace().at(id).kind == kind; });
-    }
-    QString plotValue(const QString& name) const {
-        const QStringList labels = labelsOf(part<PlotPanel>());
-        return labels.value(labels.indexOf(name) + 1);
-    }
-    QCPGraphData lastPoint(const QString& plot, int line = 0) const {
-        const auto points = control<QCustomPlot>(plot).graph(line)->data();
-        return points->isEmpty() ? QCPGraphData(-1, -1) : *(points->constEnd() - 1);
     }
 
 private slots:
@@ -157,31 +147,6 @@ private slots:
         QCOMPARE(view().now, sec(2));
         QCOMPARE(server(2).life, ServerLife::Down);
         QVERIFY(listedEvents().last() < trace().size());
-    }
-
-    void thePlotsShowTheSimulatorsNumbers() {
-        openThree(kOneLags, "latency 2ms jitter 0ms\npacket-time 0us\nfsync 5ms jitter 0ms\n");
-        trigger("show.plot");
-        perform("C1 create /c\nrun 100ms");
-        QCOMPARE(plotValue("commit latency (ms)"), "9 ms");  // A round trip and one fsync take that long.
-        QCOMPARE(lastPoint("commit latency (ms)").value, 9.0);
-        perform("C1 create /d\nrun 5ms");
-        QCOMPARE(plotValue("outstanding proposals"), "1");
-        QCOMPARE(lastPoint("outstanding proposals").value, 1.0);
-        QCOMPARE(lastPoint("outstanding proposals").key, 2.305);
-        // Three proposals and their commits wait for S2, and the new proposal goes to both followers.
-        QCOMPARE(plotValue("queued packets"), "8 packets");
-        QCOMPARE(lastPoint("queued packets").value, 8.0);
-        QCOMPARE(plotValue("zxid lag per server"), "S2: behind by 3");
-        for (int line = 0; line < 3; ++line)
-            QCOMPARE(lastPoint("zxid lag per server", line).value, line == 1 ? 3.0 : 0.0);
-        perform("heal all\nrun 2s\ncrash S1\nrun 1ms");
-        QCOMPARE(plotValue("zxid lag per server"), "none");
-        QVERIFY(std::isnan(lastPoint("zxid lag per server").value));
-        shell().bench.client.ask(SeekToTime{msec(500)});
-        rest();
-        QCOMPARE(plotValue("commit latency (ms)"), "no commit yet");
-        QVERIFY(lastPoint("queued packets").key <= 0.5);
     }
 
     void goToViolationGoesToThatOfTheSelectedProperty() {

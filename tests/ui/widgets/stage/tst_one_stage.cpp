@@ -178,8 +178,11 @@ private slots:
         const auto end = static_cast<double>(view().now.us);
         clickThing(HitKind::Chart, {}, 0.8);
         QCOMPARE(qRound(100 * static_cast<double>(view().now.us) / end), 80);
+        QVERIFY(shell().isShown("plot"));
+        trigger("drawer");
         clickThing(HitKind::Chart, {}, 0.9);  // the chart has kept what comes after the first click
         QCOMPARE(qRound(100 * static_cast<double>(view().now.us) / end), 90);
+        trigger("drawer");
         clickThing(HitKind::Outage);
         QVERIFY(shell().isShown("details") && running() == 2);
         QTRY_VERIFY2(details().answers().reasonText().contains("quorum"), qPrintable(details().answers().reasonText()));

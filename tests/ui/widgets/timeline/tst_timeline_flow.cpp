@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The timeline: what it tells is what the stage showed, and the run follows the hand on it.
 #include "engine/script/player/played_run.h"
-#include "engine/simulator/lab/plot_history.h"
 #include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/drawing/paint/timeline_painter.h"
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/widgets/inspect/event_panel.h"
-#include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/timeline/timeline_view.h"
 
@@ -202,21 +200,6 @@ private slots:
         for (const ShapeGroup& g : m_view->scene().things)
             if (!g.shapes.empty() && "range: " + g.shapes.back().text == m_view->summary()) words = g.bounds;
         QVERIFY(m_view->frame().ruler.contains(words));
-    }
-
-    void thePlotsShowWhatWasJumpedOver() {
-        const std::string burst = "C1 connect S1\nrun 1s\nC1 load outstanding 10 total 30\nrun 1s\n";
-        PlayedRun run(scriptOf(kElected + burst));
-        QVERIFY(run.player.play());
-        const std::vector<PlotSample> samples = plotHistory(run.lab, sec(10));
-        QVERIFY(std::ranges::any_of(samples, [](const PlotSample& s) { return s.outstandingProposals > 5; }));
-        QVERIFY(samples.back().time == sec(3) && samples.back().outstandingProposals == 0);
-        open(burst);
-        m_window->client().seek(0);
-        press(Qt::Key_End);
-        shell().show("plot");
-        QTRY_COMPARE(m_window->findChild<PlotPanel*>()->points(0), static_cast<int>(samples.size()));
-        QCOMPARE(trace().digest(), run.lab.trace().digest());
     }
 
     void thirtyLanesHaveTheirNames() {

@@ -113,7 +113,7 @@ private slots:
             rest();
             const QWidget& panel = *shell().frame.panel(name)->widget;
             QVERIFY2(panel.isVisible(), name);
-            QVERIFY2(panel.isAncestorOf(focused()) || name == QLatin1String("plot"), name);
+            QVERIFY2(panel.isAncestorOf(focused()), name);
             walk(*m_window, panel);
         }
         QVERIFY(m_framed.size() > 30);
