@@ -12,10 +12,12 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/timeline/timeline_view.h"
 #include "ui/widgets/window/main_window.h"
 
+#include <qcustomplot.h>
 #include <QImage>
 #include <QJsonDocument>
 
@@ -153,6 +155,33 @@ QJsonObject timeline(Appearance& look, EventId events) {
             {"events", static_cast<double>(view.line().end().events)}};
 }
 
+/// Times the wheel and a drag in the plots, from the whole run inward and back. 1,000,000 events stand for an hour.
+QJsonObject plotsUnderTraffic(Appearance& look, EventId events) {
+    Bench bench(look);
+    PlotPanel panel(bench.workbench());
+    panel.resize(1920, 360);
+    panel.show();
+    const std::string run = "run " + std::to_string(events * 12 / 10) + "ms\n";
+    const std::string text = "servers 7\nstart all\ntraffic on\n" + run + "crash S7\n" + run + "start S7\n" + run;
+    bench.client.openScript(std::get<Script>(parseScript(text, "bench")));
+    bench.client.playScript();
+    panel.findChild<QCheckBox*>()->click();
+    const auto send = [plot = panel.findChild<QCustomPlot*>()](QEvent&& event) {
+        // The posted events plot and paint.
+        return millisecondsOf([&] { QApplication::sendEvent(plot, &event), QApplication::sendPostedEvents(); });
+    };
+    std::vector<double> times;
+    for (const QPointF at(240, 150), to(280, 150); times.size() < 40;) {
+        for (QEventLoop loop; bench.feed.waits() || !panel.isSettled(); loop.exec())
+            QTimer::singleShot(10, &loop, &QEventLoop::quit);
+        times.push_back(send(QWheelEvent(at, at, {}, {0, times.size() < 20 ? 240 : -240}, {}, {}, {}, false)));
+        send(QMouseEvent(QEvent::MouseButtonPress, at, at, Qt::LeftButton, Qt::LeftButton, {}));
+        times.push_back(send(QMouseEvent(QEvent::MouseMove, to, to, Qt::NoButton, Qt::LeftButton, {})));
+        send(QMouseEvent(QEvent::MouseButtonRelease, to, to, Qt::LeftButton, {}, {}));
+    }
+    return {{"milliseconds", medianAndWorst(times)}, {"seconds", static_cast<double>(bench.feed.view()->now.us) / 1e6}};
+}
+
 ServerView serverWith(int id, const DataTree& tree) {
     ServerView server;
     server.id = ServerId{id};
@@ -220,6 +249,7 @@ int benchWindow(Appearance& look, EventId events) {
                           {"classroom", benchClassroom(look, 3 * frames)},
                           {"traffic", trafficInWindow(look, events)},
                           {"timeline", timeline(look, events)},
+                          {"plots", plotsUnderTraffic(look, events)},
                           {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     platform::print(stdout, QJsonDocument(out).toJson(QJsonDocument::Compact).toStdString());
     return 0;

@@ -364,6 +364,7 @@ private slots:
                                                {"handOver", {"engineMilliseconds", "windowMilliseconds"}},
                                                {"frame", {"milliseconds", "glideMilliseconds"}},
                                                {"timeline", {"milliseconds"}},
+                                               {"plots", {"milliseconds"}},
                                                {"treeSwitch", {"equalMilliseconds", "otherMilliseconds"}}};
         for (auto part = times.begin(); part != times.end(); ++part)
             for (const QString& field : part.value()) {
