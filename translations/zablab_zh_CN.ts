@@ -19662,6 +19662,10 @@ Screenshots: %1, saved in %2</source>
         <source>Too far behind: SNAP. Last write in the leader&apos;s committed log: DIFF. Otherwise TRUNC, or SNAP if that has a later epoch.</source>
         <translation>落后太多，用 SNAP。最后一个写入在 leader 已提交的日志里，用 DIFF。否则用 TRUNC；但那份日志若已到更晚的 epoch，就用 SNAP。</translation>
     </message>
+    <message>
+        <source>This is the starting state. ZooKeeper prints its zxids in hexadecimal.</source>
+        <translation>这是初始状态。ZooKeeper 用十六进制显示其中的 zxid。</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>
@@ -32680,22 +32684,6 @@ Screenshots: %1, saved in %2</source>
         <translation>已提交到 %1</translation>
     </message>
     <message>
-        <source>epoch</source>
-        <translation>epoch</translation>
-    </message>
-    <message>
-        <source>counter</source>
-        <translation>计数器</translation>
-    </message>
-    <message>
-        <source>newest zxid</source>
-        <translation>最新的 zxid</translation>
-    </message>
-    <message>
-        <source>%1 · 32 bits</source>
-        <translation>%1 · 32 位</translation>
-    </message>
-    <message>
         <source>DIFF: %1 got the missing entries from %2</source>
         <translation>DIFF：%1 已从 %2 获得缺少的条目</translation>
     </message>
@@ -35005,6 +34993,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Click to go to this point in the run and open the plots.</source>
         <translation>单击可跳到这个时刻，并打开曲线图。</translation>
+    </message>
+    <message>
+        <source>counter %1</source>
+        <translation>计数器 %1</translation>
+    </message>
+    <message>
+        <source>%1 · %2 bits</source>
+        <translation>%1 · %2 位</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,8 @@
 namespace zab {
 
 const char* const kStartingStateCaption = QT_TRANSLATE_NOOP("Lesson", "This is the starting state.");
+const char* const kHexStartingStateCaption =
+    QT_TRANSLATE_NOOP("Lesson", "This is the starting state. ZooKeeper prints its zxids in hexadecimal.");
 
 // A word processor or a website may have replaced the spaces of a file.
 bool endsHistory(const Say& caption) {
@@ -16,7 +18,8 @@ bool endsHistory(const Say& caption) {
     std::string text = caption.text;
     for (std::size_t at = text.find(kNoBreakSpace); at != std::string::npos; at = text.find(kNoBreakSpace, at))
         text.replace(at, kNoBreakSpace.size(), " ");
-    return (caption.isRewordedStart || text == kStartingStateCaption) && !caption.asks();
+    return (caption.isRewordedStart || text == kStartingStateCaption || text == kHexStartingStateCaption) &&
+           !caption.asks();
 }
 
 bool endsHistory(const Command& command) {

@@ -9,6 +9,7 @@
 namespace zab {
 
 extern const char* const kStartingStateCaption;
+extern const char* const kHexStartingStateCaption;  ///< The same, for a table that was typed in hexadecimal.
 
 bool endsHistory(const Say& caption);
 bool endsHistory(const Command& command);

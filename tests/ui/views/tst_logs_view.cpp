@@ -90,11 +90,12 @@ private slots:
         QCOMPARE(writes[3], "2.1 create /c");  // S3 crashed before the zxid was used again.
     }
 
-    void theNewestZxidIsNotOneThatTruncRemoved() {
+    void theSplitZxidIsNotOneThatTruncRemoved() {
         QFile file(ZAB_SOURCE_DIR "/resources/scenarios/old-leader-truncated.lab");
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const StageScene scene = sceneOf(ViewKind::Logs, tests::momentAfter(file.readAll().toStdString()));
-        QVERIFY2(textOf(scene).contains("1.3 removed") && textOf(scene).contains("1.2 = newest zxid"),
+        const StageScene scene =
+            sceneOf(ViewKind::Logs, tests::momentAfter(file.readAll().toStdString() + "say \"In hexadecimal\"\n"));
+        QVERIFY2(textOf(scene).contains("1.3 removed") && textOf(scene).contains("0x100000002 = zxid 1.2"),
                  qPrintable(textOf(scene)));
     }
 
@@ -217,11 +218,24 @@ private slots:
         tests::Moments lesson;
         tests::addTextsOfFile(lesson, ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab");
         tests::Moment moment = lesson.front();
-        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.5 = newest zxid 1 epoch · 32 bits 5 counter"));
-        moment.options.selected = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)};
-        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.2 = zxid 1 epoch · 32 bits 2 counter"));
         moment.options.hovered = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 3)};
-        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.3 = zxid 1 epoch · 32 bits 3 counter"));
+        QVERIFY(!textOf(sceneOf(ViewKind::Logs, moment)).contains("bits"));
+        moment.options.selected = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)};
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("0x100000003 = zxid 1.3"));
+        moment.options.hovered = {};
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("0x100000002 = zxid 1.2"));
+    }
+
+    void aCaptionInHexadecimalSplitsAZxidWithoutPickingTheNewest() {
+        const std::string disks = "servers 3\ndisk S1 S2 zxid 2.26\ndisk S3 zxid 2.27\n";
+        QVERIFY(!textOf(sceneOf(ViewKind::Logs, tests::momentAfter(disks))).contains("bits"));
+        const tests::Moment told = tests::momentAfter(disks + "say \"S1 has 0x20000001a.\"\n");
+        const QString text = textOf(sceneOf(ViewKind::Logs, told));
+        QVERIFY2(text.contains("0x20000001a = zxid 2.26 · 64 bits 00000002 epoch 2 · 32 bits 0000001a counter 26"),
+                 qPrintable(text));
+        tests::Moments claim{told};
+        tests::addTextsOfFile(claim, ZAB_SOURCE_DIR "/resources/claims/zxid-bits.lab");
+        expectLegible(ViewKind::Logs, claim);
     }
 
     void aCutLinkShowsInItsRow() {

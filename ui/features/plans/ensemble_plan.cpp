@@ -2,6 +2,7 @@
 #include "ui/features/plans/ensemble_plan.h"
 
 #include "engine/runs/document/sandbox.h"
+#include "engine/simulator/world/history_end.h"
 #include "engine/teaching/situation/history_lines.h"
 #include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/table_notation.h"
@@ -111,10 +112,14 @@ EnsemblePlan ensemblePlanOf(const Situation& situation) {
     return plan;
 }
 
-Script ensembleScriptOf(const StartingState& state) {
+Script ensembleScriptOf(const StartingState& state, const EnsemblePlan& plan) {
     const std::string title = std::string("title \"") + kCustomEnsembleTitle + "\"\n";
     const std::string settings = std::string(state.voters > 1 ? kReconfigSetup : "") + "extendedTypesEnabled true\n";
-    return std::get<Script>(parseScript(title + scriptLinesOf(state, settings), "ensemble.lab"));
+    QString lines = QString::fromStdString(title + scriptLinesOf(state, settings));
+    const auto isHex = [](const auto& row) { return plainEntry(row.last).contains(u"0x", Qt::CaseInsensitive); };
+    if (std::ranges::any_of(plan.voterRows, isHex) || std::ranges::any_of(plan.observerRows, isHex))
+        lines.replace(QLatin1String(kStartingStateCaption), QLatin1String(kHexStartingStateCaption));
+    return std::get<Script>(parseScript(lines.toStdString(), "ensemble.lab"));
 }
 
 }  // namespace zab

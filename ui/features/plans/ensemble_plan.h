@@ -42,6 +42,7 @@ struct EnsemblePlan {
 
 /// Returns the table that asks for this situation.
 EnsemblePlan ensemblePlanOf(const Situation& situation);
-Script ensembleScriptOf(const StartingState& state);
+/// If the plan has a zxid in hexadecimal, the script shows how to read one.
+Script ensembleScriptOf(const StartingState& state, const EnsemblePlan& plan = {});
 
 }  // namespace zab

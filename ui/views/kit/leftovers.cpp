@@ -73,6 +73,11 @@ bool isNarrated(const Trace& trace) {
     return text && (text->kind == EventKind::Ask || trace.newest({{EventKind::Say, EventKind::Ask}, {}, text->id}));
 }
 
+bool hasCaptionWith(const Trace& trace, std::string_view words) {
+    return trace.newest({{EventKind::Say}},
+                        [&](const Event& e) { return trace.text(e.text).find(words) != words.npos; });
+}
+
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace) {
     const std::size_t before = trace.actionsBefore(cluster.experiment.first);
     return before > 0 && trace.actions()[before - 1].experiment != kNoEvent && !isNarrated(trace);

@@ -8,6 +8,8 @@ namespace zab {
 
 /// Whether the run has had a question, or more than the one caption that a custom ensemble begins with.
 bool isNarrated(const Trace& trace);
+/// Whether a caption so far has these words in it, which makes them a topic of the run.
+bool hasCaptionWith(const Trace& trace, std::string_view words);
 
 /// False in the first experiment, and in a lesson, whose captions may speak of anything that has happened in it.
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);

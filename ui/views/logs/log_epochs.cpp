@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_epochs.h"
 
-#include "engine/simulator/lab/log_entry.h"
+#include "engine/core/base/split.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/words/text/stage_words.h"
@@ -87,47 +88,41 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
     canvas.text(flag.adjusted(1.9, 0, 0, 0), {words, shownWriteName(in, committed)}, type);
 }
 
-double drawZxidSplit(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& room) {
-    // An entry that TRUNC or SNAP has removed keeps its column for a while.
-    const auto newest = std::ranges::find_if(columns.rbegin(), columns.rend(), [&in](const LogColumn& column) {
-        const auto hasIt = [&column](const ServerView& s) {
-            return s.lastLogged == column.first || s.diskLast == column.first || s.lastProcessed == column.first ||
-                   entryAt(s.log, column.first) || entryAt(s.received, column.first);
-        };
-        return column.kind == LogColumn::Kind::Entry && std::ranges::any_of(in.cluster.servers, hasIt);
-    });
-    if (newest == columns.rend()) return room.right();
-    Zxid zxid = newest->first;
-    bool isChosen = false;
-    for (const HitTarget* target : {&in.options.selected, &in.options.hovered})
-        if (target->kind == HitKind::LogCell) zxid = target->zxid, isChosen = true;
-    const bool isLarge = room.height() >= 4;
-    if (!isLarge && !isChosen) return room.right();
+std::optional<Zxid> zxidToSplit(const ViewInput& in, const std::vector<LogRow>& rows) {
+    const bool isTopic = hasCaptionWith(in.trace, "hexadecimal") || hasCaptionWith(in.trace, " 0x");
+    if (!isTopic && !in.cluster.isReal() && in.options.selected.kind != HitKind::LogCell) return std::nullopt;
+    for (const HitTarget* target : {&in.options.hovered, &in.options.selected})
+        if (target->kind == HitKind::LogCell) return target->zxid;
+    // The newest zxid of all would give away who wins an election.
+    const auto row = std::ranges::max_element(
+        rows, {}, [](const LogRow& one) { return std::pair(one.end() > Zxid(), isRunning(*one.server)); });
+    return row == rows.end() || row->end() <= Zxid() ? std::nullopt : std::optional(row->end());
+}
 
+double drawZxidSplit(Canvas& canvas, Zxid zxid, const QRectF& room) {
+    const bool isLarge = room.height() >= 4;
     const Type number{isLarge ? TextSize::Huge : TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter};
     const Type name{isLarge ? TextSize::Body : TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    const std::array values{QString::number(zxid.epoch()), QString::number(zxid.counter())};
-    const std::array names{ViewText::tr("epoch"), ViewText::tr("counter")};
-    const double digits = std::max(canvas.widthOf(values[0], number), canvas.widthOf(values[1], number));
-    const double half = isLarge ? std::max(9.6, digits + 1) : digits + 5;
-    const QString whole = zxidWord(zxid) + QStringLiteral(" =");
-    const QString title = isChosen ? QStringLiteral("zxid") : ViewText::tr("newest zxid");
-    const double lead =
-        isLarge ? std::max(canvas.widthOf(whole, number), canvas.widthOf(title, name)) : canvas.widthOf(whole, number);
+    const std::array<std::int64_t, 2> values{zxid.epoch(), zxid.counter()};
+    const std::array names{ViewText::tr("epoch %1").arg(values[0]), ViewText::tr("counter %1").arg(values[1])};
+    const QString whole = QString::fromStdString(hexLiteral(zxid.value)) + QStringLiteral(" =");
+    const double half =
+        std::max({isLarge ? 8.8 : 0, canvas.widthOf(names[0], name), canvas.widthOf(names[1], name)}) + 1;
+    const double lead = canvas.widthOf(whole, number);
     const QRectF all(room.right() - 2 * half - lead - 1, room.top(), 2 * half + lead + 1, room.height());
-    if (all.left() < room.left()) return room.right();
+    if (all.left() < room.left()) return isLarge ? drawZxidSplit(canvas, zxid, lineOf(room, 0, 1.6)) : room.right();
 
     canvas.begin(keyOf("zxid split"), {}, all);
-    const auto drawPart = [&](const QRectF& part, const QString& value, const QString& below, const QString& brief) {
-        if (!isLarge) return canvas.text(part, {brief.isEmpty() ? value : brief + QLatin1Char(' ') + value}, name);
-        canvas.text(lineOf(part, 0.3, 2.1), {value}, number);
-        return canvas.text(lineOf(part, 2.3, 1.4), {below, brief}, name);
+    const auto drawPart = [&](const QRectF& part, const QString& digits, const QString& words, int bits) {
+        if (!isLarge) return bits == 64 ? canvas.text(part, {digits}, number) : canvas.text(part, {words}, name);
+        canvas.text(lineOf(part, 0.3, 2.1), {digits}, number);
+        return canvas.text(lineOf(part, 2.3, 1.4), {ViewText::tr("%1 · %2 bits").arg(words).arg(bits), words}, name);
     };
-    drawPart({all.left(), all.top(), lead + 0.4, all.height()}, whole, title, {});
+    drawPart({all.left(), all.top(), lead + 0.4, all.height()}, whole, QStringLiteral("zxid ") + zxidWord(zxid), 64);
     for (std::size_t i = 0; i < values.size(); ++i) {
         const QRectF part(all.right() - (i == 0 ? 2 * half + 0.2 : half), all.top(), half, all.height());
         canvas.box(part, i == 0 ? canvas.tinted(epochInk(zxid.epoch())) : canvas.plain(), Edge::Normal, 0.4);
-        drawPart(part, values.at(i), ViewText::tr("%1 · 32 bits").arg(names.at(i)), names.at(i));
+        drawPart(part, QStringLiteral("%1").arg(values.at(i), 8, 16, QLatin1Char('0')), names.at(i), 32);
     }
     return all.left();
 }

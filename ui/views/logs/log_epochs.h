@@ -13,8 +13,10 @@ void drawEpochBands(Canvas& canvas, const ViewInput& in, const std::vector<LogCo
 /// A line through `lanes` after the newest committed entry, with its label above it in `line`.
 void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
                      const QRectF& lanes);
-/// Splits the zxid that is pointed at or selected, or else the newest, at the right end of `room`. Returns the x of its
-/// left end.
-double drawZxidSplit(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& room);
+/// Returns the zxid that is pointed at or selected, or else the last one of the first running server. Returns nothing
+/// unless one is selected, or the class has met zxids in hexadecimal: in a caption, or in a real ensemble.
+std::optional<Zxid> zxidToSplit(const ViewInput& in, const std::vector<LogRow>& rows);
+/// Draws the zxid in hexadecimal beside its two halves, at the right end of `room`. Returns the x of its left end.
+double drawZxidSplit(Canvas& canvas, Zxid zxid, const QRectF& room);
 
 }  // namespace zab

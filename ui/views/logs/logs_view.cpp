@@ -114,11 +114,12 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     }
     if (columns.empty()) drawEmptyLogs(canvas, in, lanes);
     if (in.isPlain()) return drawRequestLines(canvas, in, roster, lanes.right());
-    // The halves of a zxid are explained where no client needs the room.
-    QRectF free = roster.below.adjusted(roster.clients.empty() ? 0 : 36, 0.3, 0, 0);
+    // The clients' requests keep room for their shortest wording.
+    QRectF free = roster.below.adjusted(roster.clients.empty() ? 0 : 12, 0.3, 0, 0);
     free.setHeight(free.height() >= 4.1 ? 4.1 : 1.6);
     const bool hasRoom = free.width() > 0 && free.bottom() <= roster.below.bottom() + 0.1;
-    drawRequestLines(canvas, in, roster, (hasRoom ? drawZxidSplit(canvas, in, columns, free) : lanes.right()) - 0.5);
+    const std::optional<Zxid> split = hasRoom ? zxidToSplit(in, rows) : std::nullopt;
+    drawRequestLines(canvas, in, roster, (split ? drawZxidSplit(canvas, *split, free) : lanes.right()) - 0.5);
     drawLogsFooter(canvas, in, rows, !columns.empty(), roster.footer);
 }
 

@@ -162,7 +162,7 @@ void EnsemblePanel::build() {
     QWidget* focus = isAncestorOf(m_window.focusWidget()) ? m_window.focusWidget() : this;
     if (!m_built) m_before = m_bench.feed.progress().branch;
     if (auto empty = m_built ? nullptr : m_shell.documents.dropUnusedTour()) m_before.script = std::move(empty);
-    m_shell.documents.openBeside(ensembleScriptOf(std::get<StartingState>(plan.outcome())), m_built.has_value());
+    m_shell.documents.openBeside(ensembleScriptOf(std::get<StartingState>(plan.outcome()), plan), m_built.has_value());
     m_bench.client.post(MarkStart{});
     m_built = plan;
     focus->setFocus();

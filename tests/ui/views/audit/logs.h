@@ -147,9 +147,6 @@ inline void auditLogs(const Picture& p) {
         if (p.card(s.id)) auditLogRow(p, s, columns);
     if (!columns.empty()) auditLogLegend(p, columns.rbegin()->first);
     p.one("commit point").reads<"the commit point names the last commit">(R"((\d+\.\d+))", p.cluster.committed);
-    const Item& split = p.one("zxid split");
-    split.reads<"a zxid is an epoch and a counter">(R"((\d+)\.(\d+) =)",
-                                                    spell(split.labels.value(2), split.labels.value(4)));
     auditSnapshots(p);
     auditRecoveries(p);
 }

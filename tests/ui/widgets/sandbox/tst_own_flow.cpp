@@ -42,6 +42,20 @@ private slots:
         }
     }
 
+    void onlyATableInHexadecimalSplitsAZxid() {
+        for (const bool isHex : {false, true}) {
+            EnsemblePlan plan;
+            plan.setRunning(false);
+            plan.row(ServerId{1}).last = isHex ? "0x100000002" : "1.2";
+            m_window->documents().openBeside(ensembleScriptOf(std::get<StartingState>(plan.outcome()), plan));
+            shell().show("logs");
+            rest();
+            QVERIFY(!progress().branch.tells && caption().startsWith("This is the starting state."));
+            const auto isSplit = [](const ShapeGroup& thing) { return thing.key.startsWith("zxid split"); };
+            QCOMPARE(std::ranges::any_of(stage().scene().things, isSplit), isHex);
+        }
+    }
+
     void eachChoiceIsOnTheStageAndEscGoesBack() {
         trigger("present");
         activate();
