@@ -35002,6 +35002,14 @@ Screenshots: %1, saved in %2</source>
         <source>%1 · %2 bits</source>
         <translation>%1 · %2 位</translation>
     </message>
+    <message>
+        <source>Votes sent · round = logical clock</source>
+        <translation>发出的选票 · 轮次即逻辑时钟</translation>
+    </message>
+    <message>
+        <source>%1: ignored</source>
+        <translation>%1：被忽略</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -38402,6 +38410,30 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>That violates this guarantee:</source>
         <translation>这违反了下面这条保证：</translation>
+    </message>
+    <message>
+        <source>self</source>
+        <translation>自己</translation>
+    </message>
+    <message>
+        <source>It goes up with each attempt to elect a leader, not with each vote.</source>
+        <translation>每发起一次选举它才增加，并不是每投一次票就增加。</translation>
+    </message>
+    <message>
+        <source>The votes of this election</source>
+        <translation>本次选举的各批选票</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Round</source>
+        <translation>轮次</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>谁投给谁</translation>
     </message>
 </context>
 <context>

@@ -50,6 +50,23 @@ class TestElectionView : public ViewFixture {
     const std::string m_failover = std::string(kSettled) + "crash S5\n";
 
 private slots:
+    void votesNameTheirRoundsOnlyWhereThoseDifferOrAreTheTopic() {
+        const auto captionsOf = [](const char* claim) {
+            tests::Moments moments;
+            tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/claims/%1.lab").arg(claim));
+            expectLegible(ViewKind::Election, moments);
+            return moments;
+        };
+        const tests::Moment stale = captionsOf("vote-round").back();
+        QCOMPARE(partOf(stale, "vote sent"), "S2 round 2 S3 round 1");
+        QCOMPARE(partOf(stale, "handled"), "S3 · round 1: ignored");
+        QCOMPARE(partOf(captionsOf("myid-weight").back(), "vote sent"), "S3 S3 S3");
+        const tests::Moment clock = captionsOf("clock-per-vote").back();
+        QCOMPARE(partOf(clock, "first vote"), "S1 round 1 S2 round 1");
+        QCOMPARE(partOf(clock, "vote sent"), "S3 round 1 S3 round 1 S3 round 1");
+        QCOMPARE(partOf(captionsOf("vote-looking").back(), "handled"), "LEADING: S2 leads FOLLOWING: S2 leads");
+    }
+
     void aServerThatReturnsIsNotInSyncBeforeItsDiff() {
         tests::OwnPlayer player(
             tests::scriptOf("servers 3\nstart S2 S3\nrun 1s\nstart S1\nrun 1s\ncrash S2\nrun 1s\nstart S2\n"));

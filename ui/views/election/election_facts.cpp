@@ -26,10 +26,6 @@ bool isOfObserver(const ViewInput& in, const Event& e) {
     return server && server->observer;
 }
 
-bool isVoteArrival(const Event& e) {
-    return e.kind == EventKind::PacketDelivered && e.message == MessageType::Notification;
-}
-
 /// The arrival in the same step as that event.
 const Event* arrivalBefore(const ViewInput& in, const Event& event) {
     for (EventId id = event.id; id >= in.oldestEvent() && in.trace.at(id).time == event.time; --id) {
@@ -93,6 +89,19 @@ bool canVoteNow(const ServerView* server) { return server && server->life == Ser
 
 }  // namespace
 
+bool isVoteArrival(const Event& e) {
+    return e.kind == EventKind::PacketDelivered && e.message == MessageType::Notification;
+}
+
+bool isLookingVoter(const ServerView& server) {
+    return server.life == ServerLife::Up && server.votes() && server.state == ServerState::Looking &&
+           server.known.hasVote;
+}
+
+bool voteLedTo(const ViewInput& in, const Event& arrival, RuleId rule) {
+    return anyEffectOf(in, arrival, [rule](const Event& e) { return e.rule == rule; });
+}
+
 const Event* handledVote(const ViewInput& in) {
     if (in.cluster.isReal())
         return in.focus && isVoteArrival(*in.focus) && in.focus->peer.isServer() ? in.focus : nullptr;
@@ -138,8 +147,12 @@ std::vector<const Event*> decisiveVotes(const ViewInput& in) {
 std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server) {
     if (server.state == ServerState::Looking)
         return VoteView{server.id, server.lastProcessed, server.currentEpoch, server.round};
+    return firstVoteOf(in, server.id);
+}
+
+std::optional<VoteView> firstVoteOf(const ViewInput& in, ServerId server) {
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
-        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server.id))
+        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server))
             return voteOfEvent(e);
     return std::nullopt;
 }

@@ -25,6 +25,8 @@ struct VoteComparison {
 /// comparison of this election.
 std::optional<VoteComparison> shownComparison(const ViewInput& in);
 
+bool isVoteArrival(const Event& e);
+bool isLookingVoter(const ServerView& server);
 /// The arrival of the vote that the step just taken has handled; nullptr if there is none.
 const Event* handledVote(const ViewInput& in);
 
@@ -37,6 +39,7 @@ bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
         if (in.trace.at(id).actor == arrival.actor && matches(in.trace.at(id))) return true;
     return false;
 }
+bool voteLedTo(const ViewInput& in, const Event& arrival, RuleId rule);
 
 /// Whether the vote comes from a server that is not LOOKING and names its leader. `vote` is a PacketSent or
 /// PacketDelivered event.
@@ -48,6 +51,8 @@ std::vector<const Event*> decisiveVotes(const ViewInput& in);
 /// Returns the vote that the server casts for itself. This can differ from its current history, because a server that
 /// has decided may since have adopted its leader's.
 std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server);
+/// Returns the vote with which the server began its latest election.
+std::optional<VoteView> firstVoteOf(const ViewInput& in, ServerId server);
 
 /// The running voter whose election the step is about; nullptr if there is no election. Never an observer.
 const ServerView* featuredVoter(const ViewInput& in);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The messages of an election, from their senders' rows on the left to their receivers' rows on the right.
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/views/election/election_parts.h"
 #include "ui/views/kit/ballot_box.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/views/kit/leftovers.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
@@ -28,31 +31,60 @@ QString recoveryPacketWords(const ViewInput& in, MessageType type) {
     return QString::fromUtf8(messageName(type));
 }
 
+bool isAboutRounds(const ViewInput& in) { return !in.isPlain() && hasCaptionWith(in.trace, "logical clock"); }
+
+/// Votes name their rounds only where those differ, or are the topic. The round of a reply does not matter.
+bool namesRounds(const ViewInput& in, const ElectionRace& race, const std::vector<const Event*>& arrivals) {
+    const auto differs = [&race](const ServerView& s) { return isLookingVoter(s) && s.round != race.round; };
+    const auto isNewer = [&in](const Event* vote) { return voteLedTo(in, *vote, RuleId::RoundNewerClearsTally); };
+    return in.shows(Detail::Rounds) && (isAboutRounds(in) || std::ranges::any_of(in.cluster.servers, differs) ||
+                                        std::ranges::any_of(arrivals, isNewer));
+}
+
+/// A newcomer follows a leader only once a quorum has named it, so the earlier replies count as much as the last.
+void addEarlierReplies(const ViewInput& in, std::vector<const Event*>& arrivals) {
+    if (arrivals.size() != 1 || !isReplyWithLeader(*arrivals.front()) || in.cluster.isReal()) return;
+    const Event& last = *arrivals.front();
+    if (!anyEffectOf(in, last, [](const Event& e) { return e.kind == EventKind::LeaderElected; })) return;
+    for (EventId id = last.id - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        if (e.actor == last.actor && e.kind == EventKind::RoundStarted) return;
+        if (e.actor == last.actor && isVoteArrival(e) && isReplyWithLeader(e) &&
+            voteOfEvent(e).leader == voteOfEvent(last).leader &&
+            std::ranges::count(arrivals, e.peer, &Event::peer) == 0)
+            arrivals.push_back(&e);
+    }
+}
+
 class ElectionExchange {
 public:
-    ElectionExchange(Canvas& canvas, const ViewInput& in, const Roster& roster, ElectionZone zone)
-        : m_canvas(canvas), m_in(in), m_roster(roster), m_zone(zone) {}
+    ElectionExchange(Canvas& canvas, const ViewInput& in, const Roster& roster, ElectionZone zone, bool hasRounds)
+        : m_canvas(canvas), m_in(in), m_roster(roster), m_zone(zone), m_hasRounds(hasRounds) {}
 
     /// The vote at the tail of its arrows: that of a decisive one, or else the last that it has sent.
     void drawSentVotes(const std::vector<const Event*>& arrivals) {
-        constexpr double kWidth = 2.9;
+        constexpr double kWidth = 2.9, kEarlier = 5;
         if (m_zone.width < kWidth + 5) return;
-        const ElectionZone sent{m_zone.left, kWidth};
+        const QRectF head = m_zone.of(lineOf(m_roster.columnHeads, m_roster.columnHeads.height() - 1.15, 1.1));
+        const bool hasEarlier = isAboutRounds(m_in) && m_zone.width >= kWidth + kEarlier + 5;
+        const ElectionZone sent{m_zone.left + (hasEarlier ? kEarlier : 0), kWidth};
+        const QString brief = ViewText::tr("Vote sent"), full = ViewText::tr("Votes sent · round = logical clock");
         m_canvas.begin({});
-        m_canvas.text(m_zone.of(lineOf(m_roster.columnHeads, m_roster.columnHeads.height() - 1.15, 1.1)),
-                      {ViewText::tr("Vote sent"), {}}, softType(m_canvas));
-        m_zone = {sent.right() + 0.3, m_zone.width - kWidth - 0.3};
+        m_canvas.text(head, {hasEarlier ? full : brief, brief, {}}, softType(m_canvas));
+        m_zone = {sent.right() + 0.3, m_zone.right() - sent.right() - 0.3};
         for (const ServerRow& row : m_roster.servers) {
             const ServerView& server = *row.server;
             const bool hasVote = server.life == ServerLife::Up && server.votes() && server.known.hasVote;
-            ServerId candidate = hasVote && !server.serving ? server.vote.leader : ServerId();
+            VoteView vote{hasVote && !server.serving ? server.vote.leader : ServerId(), {}, 0, server.round};
             if (const auto own = std::ranges::find(arrivals, ActorId(server.id), &Event::peer); own != arrivals.end())
-                candidate = voteOfEvent(**own).leader;
-            if (!candidate) continue;
-            const QRectF room = sent.of(row.lane);
-            const double pill = std::min(kWidth, candidateWidth(m_canvas, candidate, m_in.cluster.myIds));
-            m_canvas.begin(keys::sentVote(server.id), {}, room);
-            drawCandidate(m_canvas, room.adjusted(kWidth - pill, 0, 0, 0), candidate, m_in.cluster.myIds);
+                vote = voteOfEvent(**own);
+            if (!vote.leader) continue;
+            drawSentVote(keys::sentVote(server.id), vote, sent.of(row.lane));
+            const std::optional<VoteView> first = hasEarlier ? firstVoteOf(m_in, server.id) : std::nullopt;
+            if (!first || (vote.leader == server.id && vote.round == first->round)) continue;
+            drawSentVote(keyOf("first vote", server.id.value), *first, sent.of(row.lane).translated(-kEarlier, 0));
+            const QPointF tip(sent.left + 0.2, row.lane.center().y());
+            m_canvas.arrow(tip - QPointF(kEarlier - kWidth - 0.1, 0), tip, m_canvas.color(Ink::TextSoft), Edge::Thin);
         }
     }
 
@@ -119,19 +151,15 @@ public:
             m_canvas.begin(keyOf("decisive", arrival->id));
             m_canvas.arrow(way.p1(), way.p2(), candidateTone(m_canvas, voteOfEvent(*arrival).leader).fill, Edge::Bold);
         }
-        std::set<ServerId> labeled;
+        std::set<QString> labeled;
         for (const Event* arrival : arrivals) {
             const VoteView vote = voteOfEvent(*arrival);
             const QLineF way = wayOf(arrival->peer.server(), arrival->actor.server());
-            if (way.isNull() || labeled.contains(vote.leader)) continue;
-            const QString name = serverWord(vote.leader, m_in.cluster.myIds);
-            QString words = m_in.shows(Detail::Zxids) ? name + QStringLiteral(" · ") + zxidWord(vote.zxid) : name;
-            if (doesEpochDecide && m_in.shows(Detail::Epochs))
-                words = name + QStringLiteral(" · ") + StageText::tr("epoch %1").arg(vote.peerEpoch);
-            if (isReplyWithLeader(*arrival)) words = ViewText::tr("%1 leads").arg(name);
-            const QRectF pill = takePlace(words, way.pointAt(0.4));
+            const QString words = decisiveWords(*arrival, doesEpochDecide);
+            if (way.isNull() || labeled.contains(words)) continue;
+            const QRectF pill = takePlace(words, way.pointAt(isReplyWithLeader(*arrival) ? 0.2 : 0.4));
             if (pill.isNull()) continue;
-            labeled.insert(vote.leader);
+            labeled.insert(words);
             m_canvas.begin(keyOf("handled", arrival->id), {.kind = HitKind::Decision, .event = arrival->id}, pill);
             m_canvas.givesWay();
             m_canvas.describe(words, ViewText::tr("from %1 to %2")
@@ -176,6 +204,37 @@ public:
     }
 
 private:
+    void drawSentVote(const QString& key, const VoteView& vote, const QRectF& room) {
+        const double pill = std::min(room.width(), candidateWidth(m_canvas, vote.leader, m_in.cluster.myIds));
+        m_canvas.begin(key, {}, room);
+        drawCandidate(m_canvas, room.adjusted(room.width() - pill, 0, 0, 0), vote.leader, m_in.cluster.myIds);
+        if (!m_hasRounds || m_roster.rowHeight() < 2.9) return;
+        const QRectF below(room.right() - pill / 2 - 2.3, room.center().y() + 0.8, 4.6, 1.1);
+        m_canvas.text(below, {ViewText::tr("round %1").arg(vote.round), {}},
+                      {TextSize::Small, FontRole::Strong, Qt::AlignHCenter, m_canvas.color(Ink::Text)});
+        m_labels.push_back(below);
+    }
+
+    /// The label names what the receiver has gone by: the sender's state, the round, the epoch or the zxid.
+    QString decisiveWords(const Event& arrival, bool doesEpochDecide) const {
+        const VoteView vote = voteOfEvent(arrival);
+        const QString name = serverWord(vote.leader, m_in.cluster.myIds);
+        const auto fitting = [this](const QString& full, const QString& brief) {
+            return widthOf(full) <= m_zone.width ? full : brief;
+        };
+        if (isReplyWithLeader(arrival)) {
+            const QString leads = ViewText::tr("%1 leads").arg(name),
+                          state = QString::fromLatin1(stateName(fields::Vote{arrival}.state()));
+            return m_in.isPlain() ? leads : fitting(ViewText::tr("%1: %2").arg(state, leads), leads);
+        }
+        const QString withRound = joinedByDot(name, ViewText::tr("round %1").arg(vote.round));
+        if (m_in.shows(Detail::Rounds) && voteLedTo(m_in, arrival, RuleId::RoundOlderIgnored))
+            return fitting(ViewText::tr("%1: ignored").arg(withRound), withRound);
+        QString field = m_in.shows(Detail::Zxids) ? zxidWord(vote.zxid) : QString();
+        if (doesEpochDecide && m_in.shows(Detail::Epochs)) field = StageText::tr("epoch %1").arg(vote.peerEpoch);
+        return m_hasRounds ? fitting(joinedByDot(withRound, field), withRound) : joinedByDot(name, field);
+    }
+
     /// Until a server has heard a vote, nothing else tells what the arrowheads carry. nullptr if none is to be labeled.
     const PacketView* exampleOfFirstVotes() const {
         const auto hasHeardOthers = [](const ServerView& server) {
@@ -198,10 +257,10 @@ private:
     }
 
     QString fieldsOfVote(const VoteView& vote) const {
-        return ViewText::tr("epoch %1 · zxid %2 · myid %3")
-            .arg(vote.peerEpoch)
-            .arg(zxidWord(vote.zxid))
-            .arg(m_in.cluster.myIds.of(vote.leader));
+        const QStringList fields{QString::number(vote.peerEpoch), zxidWord(vote.zxid),
+                                 QString::number(m_in.cluster.myIds.of(vote.leader))};
+        const QString named = filled(ViewText::tr("epoch %1 · zxid %2 · myid %3"), fields);
+        return widthOf(named) + 2 <= m_zone.width ? named : filled(QStringLiteral("(%1, %2, %3)"), fields);
     }
 
     void drawVoteWithFields(const PacketView& packet) {
@@ -251,6 +310,7 @@ private:
     const ViewInput& m_in;
     const Roster& m_roster;
     ElectionZone m_zone;
+    bool m_hasRounds;
     std::vector<QRectF> m_labels;
 };
 
@@ -258,9 +318,10 @@ private:
 
 void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
                           bool hasVotes, ElectionZone zone) {
-    ElectionExchange exchange(canvas, in, roster, zone);
     std::vector<const Event*> arrivals = decisiveVotes(in);
     std::erase_if(arrivals, [](const Event* e) { return !voteOfEvent(*e).leader; });
+    addEarlierReplies(in, arrivals);
+    ElectionExchange exchange(canvas, in, roster, zone, namesRounds(in, race, arrivals));
     if (!hasVotes) exchange.drawLinksToLeaders();
     else if (!in.isPlain()) exchange.drawSentVotes(arrivals);
     // Beside the votes that have decided a step, a swarm of others would say nothing.

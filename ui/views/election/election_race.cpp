@@ -12,11 +12,6 @@ namespace {
 
 using VoteField = VoteComparison::Field;
 
-bool isLookingVoter(const ServerView& server) {
-    return server.life == ServerLife::Up && server.votes() && server.state == ServerState::Looking &&
-           server.known.hasVote;
-}
-
 /// What it would offer as a candidate now.
 std::optional<VoteView> historyOf(const ViewInput& in, const ServerView& server) {
     if (!server.known.hasZxid || !server.known.hasEpoch || server.observer) return std::nullopt;
@@ -58,14 +53,11 @@ QString whyNotCompared(const ViewInput& in) {
     const Event* handled = handledVote(in);
     const ServerView* receiver = handled ? in.server(handled->actor.server()) : nullptr;
     if (!receiver) return {};
-    const auto ledTo = [&](RuleId rule) {
-        return anyEffectOf(in, *handled, [rule](const Event& e) { return e.rule == rule; });
-    };
     const QString name = serverWord(receiver->id, in.cluster.myIds);
-    if (ledTo(RuleId::NotificationLookingAnswered))
+    if (voteLedTo(in, *handled, RuleId::NotificationLookingAnswered))
         return ViewText::tr("%1 is not LOOKING, so it just replies that %2 was elected.")
             .arg(name, serverWord(receiver->vote.leader, in.cluster.myIds));
-    if (!ledTo(RuleId::RoundOlderIgnored)) return {};
+    if (!voteLedTo(in, *handled, RuleId::RoundOlderIgnored)) return {};
     return ViewText::tr("%1 is in round %2, so it ignores a vote from round %3.")
         .arg(name)
         .arg(receiver->round)

@@ -205,9 +205,9 @@ void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
         return drawRequestLines(canvas, in, roster, roster.below.right());
     }
     const ElectionRace race = electionRaceOf(in);
-    drawHeading(canvas, roster.title, ViewText::tr("Election"),
-                race.round && in.shows(Detail::Rounds) ? ViewText::tr("round %1").arg(*race.round) : QString(),
-                "election");
+    QString round;
+    if (race.round && in.shows(Detail::Rounds)) round = ViewText::tr("round %1").arg(*race.round);
+    if (drawHeading(canvas, roster.title, ViewText::tr("Election"), round, "election")) canvas.explainAs("round");
     if (in.cluster.isReal()) drawObservedElectionHeading(canvas, in, roster.heading);
     else if (showsTextbookPhases(in)) drawPhaseStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     else if (in.shows(Detail::Sync)) drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));

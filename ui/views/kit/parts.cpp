@@ -114,13 +114,13 @@ QString writeWord(const LogCell& entry) {
     return callWords(opName(entry.op), entry.path);
 }
 
-void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark, const char* term) {
+bool drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark, const char* term) {
     canvas.begin({});
     Type type{TextSize::Large, FontRole::Strong};
     if (canvas.widthOf(title, type) > line.width()) type.size = TextSize::Body;
     const double used = canvas.text(line, {title}, type);
     if (term) canvas.explainAs(term);
-    canvas.text(line.adjusted(used + 0.8, 0.15, 0, 0), {remark, {}}, softType(canvas, TextSize::Body));
+    return canvas.text(line.adjusted(used + 0.8, 0.15, 0, 0), {remark, {}}, softType(canvas, TextSize::Body)) > 0;
 }
 
 // --- Servers and clients ---------------------------------------------------------------------------------------------

@@ -32,8 +32,9 @@ QString serverSentence(const ViewInput& in, const ServerView& server);
 /// "create /a", "new session".
 QString writeWord(const LogCell& entry);
 
-/// A bold title and, if there is room, a remark after it. `term` is the title's id in the glossary.
-void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {},
+/// A bold title and, if there is room, a remark after it. `term` is the title's id in the glossary. Returns
+/// whether the remark was written.
+bool drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {},
                  const char* term = nullptr);
 
 /// The button of `target`, with the command that the caller adds.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/details_panel.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/bridge/observed_client.h"
 #include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/inspect/evidence_html.h"
@@ -11,6 +12,7 @@
 #include "ui/words/details/answer_words.h"
 #include "ui/words/details/evidence_of.h"
 #include "ui/words/details/plain_narrator.h"
+#include "ui/words/glossary/glossary.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/observation_words.h"
 #include "ui/words/text/property_words.h"
@@ -105,6 +107,73 @@ bool isRuleOrProperty(const Selection& selection) {
     return selection.kind == Selection::Kind::Variant || selection.kind == Selection::Kind::Property;
 }
 
+bool isRoundChosen(const Shell& shell) {
+    return shell.part<TwinStages>().stage().selection() == HitTarget{.kind = HitKind::Term, .path = "round"} &&
+           shell.bench.lens.selection() == Selection() && !shell.showsReal();
+}
+
+/// Consecutive votes of one round, in which no server has two.
+struct VoteBatch {
+    const Event* last = nullptr;
+    std::map<ServerId, ServerId> candidates = {};  ///< by voter
+};
+
+/// Returns the batches of the newest election that began before `now`, up to its end.
+std::vector<VoteBatch> voteBatchesOf(const Trace& trace, EventId now) {
+    constexpr EventId kMostEvents = 20'000;
+    const Event* start = trace.newest({{EventKind::RoundStarted}, {}, now, trace.firstShown()});
+    if (!start) return {};
+    const Event* previous = trace.lastMoment(EventKind::LeaderEstablished, start->id);
+    const EventId first = std::max({trace.firstShown(), start->id - kMostEvents, previous ? previous->id + 1 : 0});
+    std::vector<VoteBatch> batches;
+    std::map<ServerId, std::pair<ServerId, Round>> sent;
+    for (EventId id = first; id < std::min(trace.size(), start->id + kMostEvents); ++id) {
+        const Event& e = trace.at(id);
+        if (e.kind == EventKind::LeaderEstablished) break;
+        if (e.kind == EventKind::RoundStarted) sent.erase(e.actor.server());
+        if (e.kind != EventKind::PacketSent || e.message != MessageType::Notification) continue;
+        const fields::Vote vote{e};
+        const ServerId voter = e.actor.server();
+        const std::pair cast(vote.candidate(), vote.round());
+        if (vote.state() != ServerState::Looking || !cast.first || std::exchange(sent[voter], cast) == cast) continue;
+        const VoteBatch* open = batches.empty() ? nullptr : &batches.back();
+        if (!open || fields::Vote{*open->last}.round() != vote.round() || open->candidates.contains(voter))
+            batches.emplace_back();
+        batches.back().last = &e;
+        batches.back().candidates[voter] = vote.candidate();
+    }
+    return batches;
+}
+
+QString batchHtml(const VoteBatch& batch, const Trace& trace, bool isAhead) {
+    const auto link = [&](const QString& text) {
+        return linkHtml(QStringLiteral("moment:%1").arg(batch.last->id), text, isAhead ? "fold" : "");
+    };
+    std::map<QString, QStringList> voters;
+    for (const auto& [voter, candidate] : batch.candidates)
+        voters[candidate == voter ? DetailsPanel::tr("self") : actorText(candidate, trace)] << actorText(voter, trace);
+    QStringList votes;
+    for (const auto& [candidate, names] : voters) votes << link(listText(names) + QStringLiteral(" → ") + candidate);
+    return QStringLiteral("<tr><td><nobr>%1</nobr></td><td>%2</td><td>%3</td></tr>")
+        .arg(link(timeText(batch.last->time, trace)), link(QString::number(fields::Vote{*batch.last}.round())),
+             votes.join(QLatin1String("<br>")));
+}
+
+/// After a click on a batch has gone back, the later ones stay in the table.
+QString roundHtml(const Shell& shell) {
+    const std::shared_ptr<const RunAhead>& ahead = shell.part<TwinStages>().stage().options().ahead;
+    const Trace& trace = ahead ? ahead->trace : shell.bench.feed.trace();
+    const EventId now = shell.bench.feed.trace().size();
+    const QString growth = DetailsPanel::tr("It goes up with each attempt to elect a leader, not with each vote.");
+    QString meaning = paragraphHtml(paragraphText({termNamed("round")->meaning(), growth}).toHtmlEscaped());
+    QString rows;
+    for (const VoteBatch& batch : voteBatchesOf(trace, now)) rows += batchHtml(batch, trace, batch.last->id >= now);
+    if (rows.isEmpty()) return meaning;
+    return meaning + paragraphHtml(DetailsPanel::tr("The votes of this election").toHtmlEscaped(), "heading") +
+           QStringLiteral("<table cellspacing='0'><tr class='soft'><td>%1</td><td>%2</td><td>%3</td></tr>%4</table>")
+               .arg(DetailsPanel::tr("Time"), DetailsPanel::tr("Round"), DetailsPanel::tr("Votes"), rows);
+}
+
 }  // namespace
 
 DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_answers(shell, this), m_title(new QLabel) {
@@ -163,7 +232,7 @@ void DetailsPanel::inspectRun(const Selection& subject) {
     m_inspection = inspect(subject, m_shell.bench.feed.trace(), *m_shell.bench.feed.view());
     const bool isWholeRecipe = subject.kind == Selection::Kind::RecipePart && !subject.client;
     m_answers.update(!hasOpenQuestion(m_shell.progress()) && !storyOfAnswer() && !isRuleOrProperty(subject) &&
-                     !isWholeRecipe);
+                     !isWholeRecipe && !isRoundChosen(m_shell));
     m_evidence.reset();
 }
 
@@ -209,6 +278,7 @@ void DetailsPanel::refresh() {
         const Selection::Kind kind = m_shell.bench.lens.selection().kind;
         if (kind != Selection::Kind::Server && kind != Selection::Kind::Client) setName(tr("Details"));
     }
+    if (isRoundChosen(m_shell)) setName(tr("Round"));
     showPage(isOfEnsemble || before == m_inspection.badge + m_inspection.title);
 }
 
@@ -224,7 +294,7 @@ void DetailsPanel::showPage(bool keepsPlace) {
     const bool isQuiet = m_shell.mode.layout().isQuiet;
     setButtons(isQuiet ? QStringList() : m_answers.repairLabels());
     page().setAccessibleName(tr("Details"));
-    if (isQuiet) return page().setAccessibleDescription(page().toPlainText());
+    if (isQuiet || isRoundChosen(m_shell)) return page().setAccessibleDescription(page().toPlainText());
     page().setAccessibleDescription((m_answers.reasonText() + QLatin1Char('\n') + toText(m_inspection)).trimmed());
 }
 
@@ -245,6 +315,7 @@ QString DetailsPanel::html() const {
             .arg(kButtonPadding.left())
             .arg(m_shell.mode.layout().isPresenting() ? QStringLiteral("font-weight: 500;") : QString());
     if (m_evidence) return style + evidenceStyle(theme) + stateHtml() + *m_evidence;
+    if (isRoundChosen(m_shell)) return style + roundHtml(m_shell);
     const QString reason = reasonHtml();
     if (m_shell.mode.layout().isQuiet) return style + reason;
     return style + reason + foldsHtml(reason.isEmpty() && !m_answers.isWaiting());
@@ -337,6 +408,8 @@ void DetailsPanel::follow(const QUrl& link) {
     if (kind == QLatin1String("section")) emit sectionWanted(value);
     if (kind == QLatin1String("everything")) m_shell.actions.action("view.everything").trigger();
     if (kind == QLatin1String("goto")) m_shell.bench.client.seekToEvent(value.toLongLong());
+    if (kind == QLatin1String("moment"))
+        emit m_shell.part<TwinStages>().stage().buttonPressed({.kind = HitKind::Moment, .event = value.toLongLong()});
     if (kind == QLatin1String("event")) lens.select(Selection::ofEvent(value.toLongLong()));
     if (kind == QLatin1String("also") && value.toUInt() < m_inspection.also.size())
         lens.select(m_inspection.also[value.toUInt()].target);

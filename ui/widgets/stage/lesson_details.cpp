@@ -68,7 +68,8 @@ void followLessonDetails(Shell& shell, TwinStages& stages) {
     QObject::connect(&stages.controller(), &StageController::nextWanted, &shell.actions.action("run.next"),
                      &QAction::trigger);
     QObject::connect(&stages.stage(), &StageView::targetClicked, &shell, [&shell](const HitTarget& target) {
-        showMeaning(shell.messages, target.kind == HitKind::Term ? termNamed(target.path) : nullptr);
+        const bool isInDrawer = target.path == "round" && !shell.showsReal();
+        showMeaning(shell.messages, target.kind == HitKind::Term && !isInDrawer ? termNamed(target.path) : nullptr);
     });
 }
 

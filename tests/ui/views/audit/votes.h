@@ -203,6 +203,9 @@ inline void auditVotes(const Picture& p) {
         if (s.settled.empty())
             p.one("choice", s.id.value)
                 .reads<"a plain row names the server's vote">(R"((S\d+))", s.vote.leader, s.vote.leader != s.id);
+        if (p.all("decisive").empty())
+            p.one("vote sent", s.id.value)
+                .reads<"a sent vote has its server's round">(R"(round (\d+))", s.round, s.round > 1);
         if (p.all("decisive").empty() && !p.one("more servers"))
             p.one("vote sent", s.id.value)
                 .reads<"a server has sent its present vote">(R"((S\d+))", s.vote.leader, s.vote.leader != s.id);
@@ -213,8 +216,9 @@ inline void auditVotes(const Picture& p) {
             vote.holds<"a decisive vote points at its receiver">(p.isInRow(arrival.peer, arrow.tail) &&
                                                                  p.isInRow(arrival.actor, arrow.tip));
         const fields::Vote sent{arrival};
+        p.one("handled", vote.first).reads<"a decisive vote has its own round">(R"(round (\d+))", sent.round());
         p.one("handled", vote.first)
-            .reads<"a decisive vote has its candidate's zxid">(R"((S\d+) · (\d+\.\d+))",
+            .reads<"a decisive vote has its candidate's zxid">(R"((S\d+) · (?:round \d+ · )?(\d+\.\d+))",
                                                                spell(sent.candidate(), sent.zxid()));
     }
     auditCandidates(p);

@@ -50,6 +50,28 @@ private slots:
         expect("only 2 voters are working, and a quorum needs 3.");
     }
 
+    void theRoundLeadsToEachBatchOfVotes() {
+        clickPower(5);
+        trigger("run.play");
+        QCOMPARE(view().leader, ServerId{4});
+        showView("election");
+        const SimTime end = view().now;
+        clickOn({.kind = HitKind::Term, .path = "round"});
+        expect("Also called the logical clock.");
+        expect("S1, S2, S3, S4 → self");
+        const QString table = page().toPlainText();
+        QVERIFY2(table.contains("→ S4") && !table.contains("S5"), qPrintable(table));
+        clickWords("→ self");
+        QVERIFY(view().now < end);
+        for (const ServerView& server : std::span(view().servers).first(4))
+            QVERIFY(server.round == 2 && server.vote.leader == server.id);
+        QCOMPARE(page().toPlainText(), table);
+        clickWords("→ S4");
+        QVERIFY(std::ranges::count(view().servers, ServerId{4}, [](const ServerView& s) { return s.vote.leader; }) > 1);
+        clickOn(serverCard(1));
+        expect("Why is S1");
+    }
+
     void aRepairIsOneActionThatDoesWhatItSaid() {
         strandAWrite();
         expect("Why is C2 still waiting?");
