@@ -35010,6 +35010,18 @@ Screenshots: %1, saved in %2</source>
         <source>%1: ignored</source>
         <translation>%1：被忽略</translation>
     </message>
+    <message>
+        <source>no watches</source>
+        <translation>没有监听</translation>
+    </message>
+    <message>
+        <source>path → connection</source>
+        <translation>路径 → 连接</translation>
+    </message>
+    <message>
+        <source>path → watchers</source>
+        <translation>路径 → Watcher</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -73,6 +73,30 @@ class TestTreeView : public ViewFixture {
     const std::string m_watched = "C1 create /a \"1\"\nrun until quiet\nC2 get /a watch\nrun until quiet\n";
 
 private slots:
+    void theServerKeepsAConnectionAndTheClientItsWatchers() {
+        const std::string opened =
+            "servers 3\nshow C1\nstart all\nrun until quiet\nC1-C2 connect S1\nrun until quiet\n"
+            "C1 create /a\nrun until quiet\n";
+        const std::string watched = opened + "C1 get /a watch \"w1\"\nC1 get /a watch \"w2\"\nrun until quiet\n";
+        tests::Moments moments;
+        const auto tablesAfter = [&moments](const std::string& lines) {
+            QStringList tables;
+            for (const ShapeGroup& thing :
+                 sceneOf(ViewKind::Tree, moments.emplace_back(tests::momentAfter(lines))).things)
+                if (thing.key.startsWith("watch table")) tables << thing.name + ": " + thing.state;
+            return tables.join(" | ");
+        };
+        QCOMPARE(tablesAfter(opened), "");
+        QCOMPARE(tablesAfter(watched),
+                 R"(S1's WatchManager: /a → C1's ServerCnxn | C1's ZKWatchManager: /a → "w1", "w2")");
+        QVERIFY(tablesAfter(watched + "C2 get /a watch\nrun until quiet\n").contains("/a → 2 connections |"));
+        QCOMPARE(tablesAfter(watched + "C2 set /a \"2\"\nrun until quiet\n"),
+                 "S1's WatchManager: no watches | C1's ZKWatchManager: no watches");
+        const std::string more = "C1 exists /b watch\nC1 exists /c watch\nC1 exists /d watch\nrun until quiet\n";
+        QCOMPARE(tablesAfter(watched + more).count("2 more"), 2);
+        expectLegible(ViewKind::Tree, moments);
+    }
+
     void aSmallCardShowsTheNotificationInsteadOfTheOlderReply() {
         const tests::Moment moment = after(m_watched + "C1 delete /a\nrun until quiet\n");
         const QString text = textOf(sceneOf(ViewKind::Tree, moment, {1024, 620}, Theme::light(true).onScreen(768)));

@@ -20,10 +20,12 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
     const QRectF& room = roster.heading;
     drawHeading(canvas, roster.title, ViewText::tr("Tree"), {}, "tree");
     if (!shown) return;
-    if (in.cluster.source == ViewSource::Live)
-        return drawHeading(canvas, room, ViewText::tr("Znodes"),
-                           real::hasOnlyReadOnlySources(in.cluster) ? ViewText::tr("read-only server: may be outdated")
-                                                                    : ViewText::tr("as last read"));
+    if (in.cluster.source == ViewSource::Live) {
+        drawHeading(canvas, room, ViewText::tr("Znodes"),
+                    real::hasOnlyReadOnlySources(in.cluster) ? ViewText::tr("read-only server: may be outdated")
+                                                             : ViewText::tr("as last read"));
+        return;
+    }
     const Zxid zxid = in.cluster.isReal() ? shown->lastCommitted : shown->lastProcessed;
     QString remark = in.shows(Detail::Zxids) ? ViewText::tr("at zxid %1").arg(zxidWord(zxid)) : QString();
     if (!in.cluster.isReal() && !shown->serving) remark = ViewText::tr("not serving");
@@ -237,6 +239,16 @@ TreeRooms treeRoomsOf(const ViewInput& in, const Roster& roster, const QRectF& b
     return rooms;
 }
 
+/// The tables of an opened client's watches go below the tree, in place of the legend. Null if they are not shown.
+QRectF watchTablesRoomOf(const ViewInput& in, const TreeRooms& rooms) {
+    constexpr double kLeastTree = 5.5, kLeastWidth = 17;
+    const ClientView* client = in.isPlain() || in.cluster.isReal() ? nullptr : requestedClient(in);
+    const double width = std::min(46.0, rooms.sessions.right() - rooms.openWidth - 1 - rooms.tree.left());
+    const double height = client && client->server ? watchTablesHeightOf(in, *client, width) : 0;
+    const QRectF room(rooms.tree.left(), rooms.tree.bottom() - height - 0.3, width, height);
+    return height > 0 && width >= kLeastWidth && room.top() - rooms.tree.top() >= kLeastTree ? room : QRectF();
+}
+
 /// Returns the roster with the rows of the clients that stay in it. Their requests take height from the tree, so if
 /// that needs all of it, they go to `atTree` too.
 Roster withStayingClients(const ViewInput& in, Roster roster, const ServerView* shown,
@@ -269,8 +281,10 @@ void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const std::vector<PendingWrite> writes = shown ? pendingWritesOn(in, *shown) : std::vector<PendingWrite>();
     const std::vector<std::string> active =
         shown ? activePaths(in, *shown, requestedClient(in), writes) : std::vector<std::string>();
-    const std::set<WatchBand> explained = bandsToExplain(in, spent, active, body);
-    const QRectF treeArea = rooms.tree.adjusted(0, 0, 0, -static_cast<double>(explained.size()) * kWatchLegendPitch);
+    const QRectF tables = watchTablesRoomOf(in, rooms);
+    const auto explained = tables.isNull() ? bandsToExplain(in, spent, active, body) : std::set<WatchBand>();
+    QRectF treeArea = rooms.tree.adjusted(0, 0, 0, -static_cast<double>(explained.size()) * kWatchLegendPitch);
+    if (!tables.isNull()) treeArea.setBottom(tables.top() - 0.3);
     const TreeLayout tree = shown ? layOutTree(canvas, in, *shown, active, writes, spent, treeArea) : TreeLayout();
     SessionColumn column =
         layOutSessions(in, shown, tree, std::move(clients), rooms.opened, rooms.sessions, rooms.openWidth);
@@ -289,6 +303,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     drawSessions(canvas, in, shown, column);
     for (const TreeNotification& notification : notifications) drawNotification(canvas, in, notification);
     drawTreeHints(canvas, in, tree, treeArea);
+    if (!tables.isNull()) drawWatchTables(canvas, in, *rooms.opened, tables);
     const QRectF legend(treeArea.bottomLeft(), QPointF(body.right() - rooms.openWidth - 1, rooms.tree.bottom()));
     if (!isQuestionOpen(in)) drawWatchLegend(canvas, explained, legend);
 }

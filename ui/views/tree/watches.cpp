@@ -3,12 +3,16 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
 
 constexpr std::size_t kMostNamedWatchers = 6;
+constexpr qsizetype kMostWatchTableRows = 3;
+constexpr double kWatchTableRow = 1.7, kWatchTableGap = 0.5, kLeastForTablesAbreast = 36;
 
 const WatchView* watchAt(const ServerView& server, std::string_view path, bool child) {
     const auto orderOf = [](const WatchView& watch) { return std::pair(watch.child, std::string_view(watch.path)); };
@@ -96,6 +100,31 @@ std::pair<QString, QString> watchBandRule(WatchBand band) {
     if (band == WatchBand::Spent) return {ViewText::tr("has fired once, and the client has not set it again"), {}};
     if (band == WatchBand::Persistent) return {ViewText::tr("a data and child watch that stays set"), {}};
     return {ViewText::tr("a data watch on this whole subtree that stays set"), {}};
+}
+
+/// Each row leads from a path to what is kept for it. `size` includes the rows that are left out.
+void drawWatchTable(Canvas& canvas, const QString& title, const QString& columns, QStringList rows, qsizetype size,
+                    Ink ink, const QRectF& box) {
+    const Type type{TextSize::Body, FontRole::Strong};
+    if (size > kMostWatchTableRows) rows = rows.mid(0, kMostWatchTableRows - 1);
+    if (size > rows.size()) rows << ViewText::tr("%1 more").arg(size - rows.size());
+    if (size == 0) rows << ViewText::tr("no watches");
+    canvas.begin(keyOf("watch table", ink == Ink::OnClient ? 1 : 0), {}, box);
+    canvas.describe(title, rows.join(u'\n'));
+    canvas.box(box, canvas.tinted(ink));
+    const QRectF head = lineOf(box, 0.2, 1.4, 0.6);
+    const double used = canvas.userText(head, title, type);
+    canvas.text(head.adjusted(used + 0.5, 0.1, 0, 0), {columns, columns.section(u' ', -1), {}},
+                {TextSize::Small, FontRole::Body, Qt::AlignRight});
+    const Tone paper{canvas.color(Ink::Surface), {}, canvas.color(size == 0 ? Ink::TextSoft : Ink::Text)};
+    canvas.box(box.adjusted(0.3, kWatchTableRow, -0.3, -0.3), paper, Edge::Thin, 0.35);
+    double top = 0;
+    for (const QString& row : rows) canvas.userText(lineOf(box, top += kWatchTableRow, kWatchTableRow, 0.6), row, type);
+}
+
+std::span<const WatchView> watchesAtServerOf(const ViewInput& in, const ClientView& client) {
+    const ServerView* server = in.server(client.server);
+    return server && isRunning(*server) ? server->watches : std::span<const WatchView>();
 }
 
 }  // namespace
@@ -208,6 +237,44 @@ void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRe
             drawWatchBand(canvas, band, {line.topLeft(), QSizeF(width, line.height())}, {watchBandName(band)});
         top += kWatchLegendPitch;
     }
+}
+
+// The tables stay once a watch has fired, because it is news that they are empty.
+double watchTablesHeightOf(const ViewInput& in, const ClientView& client, double width) {
+    const auto story = in.options.stories.find(client.id.value);
+    const bool hadWatch = story != in.options.stories.end() && !story->second.registrations.empty();
+    if (!hadWatch && client.watches.empty() && std::ranges::none_of(client.pending, &ClientCallView::watch)) return 0;
+    const auto rows = std::max(std::ssize(watchesAtServerOf(in, client)), std::ssize(client.watches));
+    const double one =
+        kWatchTableRow * (1 + std::clamp<double>(static_cast<double>(rows), 1, kMostWatchTableRows)) + 0.3;
+    return width >= kLeastForTablesAbreast ? one : 2 * one + kWatchTableGap;
+}
+
+void drawWatchTables(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room) {
+    const QString owned = ViewText::tr("%2's %1"), arrow = QStringLiteral(" → ");
+    const auto watches = watchesAtServerOf(in, client);
+    QStringList ofServer, ofClient;
+    for (const WatchView& watch : watches.first(std::min<std::size_t>(watches.size(), kMostWatchTableRows))) {
+        QString connections = ViewText::tr("%n connections", nullptr, static_cast<int>(watch.sessions.size()));
+        if (watch.sessions.size() == 1)
+            connections =
+                owned.arg("ServerCnxn", clientWord(clientOfSession(*in.server(client.server), watch.sessions[0])));
+        ofServer << shortPathWord(watch.path) + arrow + connections;
+    }
+    for (const ClientWatchView& watch : client.watches) {
+        QStringList names;
+        for (const std::string& name : watch.watchers)
+            names << (name.empty() ? ViewText::tr("Default watcher") : quotedData(name, 10));
+        ofClient << shortPathWord(watch.path) + arrow + listText(names);
+    }
+    const bool isAbreast = room.width() >= kLeastForTablesAbreast;
+    const QPointF shift =
+        isAbreast ? QPointF(room.width() + kWatchTableGap, 0) / 2 : QPointF(0, room.height() + kWatchTableGap) / 2;
+    const QRectF box(room.topLeft(), room.bottomRight() - shift);
+    drawWatchTable(canvas, owned.arg("WatchManager", serverWord(client.server, in.cluster.myIds)),
+                   ViewText::tr("path → connection"), ofServer, std::ssize(watches), Ink::Following, box);
+    drawWatchTable(canvas, owned.arg("ZKWatchManager", clientWord(client.id)), ViewText::tr("path → watchers"),
+                   ofClient, client.watchCount, Ink::OnClient, box.translated(shift));
 }
 
 }  // namespace zab

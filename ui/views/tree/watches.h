@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The watches on a znode: one band for each kind, and a legend that says which write fires which kind.
+// The watches on a znode: one band for each kind, a legend that says which write fires which kind, and their tables.
 #pragma once
 
 #include "ui/views/kit/parts.h"
@@ -34,5 +34,9 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids);
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
                     const ViewInput& in);
 void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRectF& room);
+
+/// The tables of a client's watches: its server's and its own. Their height is 0 if it has never asked for a watch.
+double watchTablesHeightOf(const ViewInput& in, const ClientView& client, double width);
+void drawWatchTables(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room);
 
 }  // namespace zab

@@ -50,7 +50,7 @@ private slots:
             QVERIFY2(holds, english(run.player.problem()).c_str());
         }
         QCOMPARE(unchecked.join(' '), QString());
-        played << ":/claims/no-majority.lab"
+        played << ":/claims/no-majority.lab" << ":/claims/lock-handover.lab" << ":/claims/server-keeps-connection.lab"
                << ":/claims/reconnect-smaller.lab";  // Old share codes name these.
         for (const QFileInfo& file : QDir(":/questions").entryInfoList() + QDir(":/claims").entryInfoList())
             QVERIFY2(played.contains(file.filePath()), qPrintable(file.filePath()));
