@@ -71,6 +71,19 @@ class TestLocksView : public ViewFixture {
     tests::Moments m_moments;
 
 private slots:
+    void aHerdIsBesideAChainIfBothHaveRoom() {
+        tests::Moments claim;
+        tests::addTextsOfFile(claim, ZAB_SOURCE_DIR "/resources/claims/chain-and-herd.lab");
+        const StageScene scene = sceneOf(ViewKind::Locks, claim.back());
+        const ShapeGroup *chain = thingWithKey(scene, "own handover 0 0"),
+                         *herd = thingWithKey(scene, "own handover 1 0");
+        QVERIFY(chain && herd && chain->bounds.right() < herd->bounds.left());
+        QCOMPARE(textOf(*chain), "1 of 3 woken");
+        QCOMPARE(textOf(*herd), "3 of 3 woken");
+        QVERIFY(!thingWithKey(sceneOf(ViewKind::Locks, claim.back(), kPhoneSize), "own handover 0 0"));
+        expectLegible(ViewKind::Locks, claim);
+    }
+
     void initTestCase() { m_moments = recipeMoments(); }
 
     void isLegible() {

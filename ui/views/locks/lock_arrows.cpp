@@ -112,7 +112,7 @@ void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygon
         beginMessage(canvas, picture.in, *packet, pill);
         canvas.travels(way.size() == 2 ? QPolygonF{way[0], QLineF(way[0], way[1]).pointAt(arrived)} : way);
     } else {
-        canvas.begin(keys::lockWake(), {}, pill);
+        canvas.begin(picture.side() == 1 ? keyOf("herd wake") : keys::lockWake(), {}, pill);
     }
     if (picture.isFocusOnWake()) canvas.focus();
     // Once it has arrived, it only says why its client has woken up.

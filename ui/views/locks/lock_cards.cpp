@@ -197,7 +197,7 @@ void drawLockKey(Canvas& canvas, const LockPicture& picture, std::optional<QPoin
     const QPointF center =
         onCard ? *onCard : QPointF(picture.znode(column).center().x(), picture.znodes.bottom() + 0.45);
     const Tone tone = canvas.solid(Ink::LeadingText, Ink::Surface);
-    canvas.begin(keyOf("lock key"), {}, {center - QPointF(kRadius, kRadius), QSizeF(2, 2) * kRadius});
+    canvas.begin(keyOf("lock key", picture.side()), {}, {center - QPointF(kRadius, kRadius), QSizeF(2, 2) * kRadius});
     canvas.circle(center, kRadius, tone, Edge::Thin);
     canvas.icon(center, 1.25, "key", tone.text);
 }

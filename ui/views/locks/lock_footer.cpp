@@ -64,15 +64,13 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
 
 void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShown, RecipeHandover handover) {
     const bool isWide = row.width() > 60;
-    const QString name =
-        isHerd ? ViewText::tr("all watch the holder (herd)") : ViewText::tr("each watches the one ahead");
     const QString count = ViewText::tr("%1 of %2 woken").arg(handover.woken).arg(handover.waiting);
     const Type type{isWide ? TextSize::Body : TextSize::Small, isShown ? FontRole::Strong : FontRole::Body};
     const double nameWidth = isWide ? 17 : 16;
     const QRectF track(row.left() + nameWidth, row.top() + 0.15, isWide ? 26 : row.width() - nameWidth - 10,
                        row.height() - 0.3);
     canvas.begin(keyOf("handover", isHerd ? 1 : 0), {}, row);
-    canvas.text({row.topLeft(), QSizeF(nameWidth - 0.3, row.height())}, {name}, type);
+    canvas.text({row.topLeft(), QSizeF(nameWidth - 0.3, row.height())}, {watchPatternWords(isHerd)}, type);
     canvas.box(track, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.3);
     const double share = std::min(1.0, handover.woken / std::max<double>(1, handover.waiting));
     canvas.box({track.topLeft(), QSizeF(std::max(0.3, track.width() * share), track.height())},
@@ -103,6 +101,16 @@ void drawHandoverBars(Canvas& canvas, const LockPicture& picture, const QRectF& 
                 {TextSize::Body, FontRole::Strong});
     drawHandoverBar(canvas, lineOf(area, 0.2 + pitch, pitch), false, !recipe.naive, chain);
     drawHandoverBar(canvas, lineOf(area, 0.2 + 2 * pitch, pitch), true, recipe.naive, herd);
+}
+
+/// Beside the other kind of lock, each says only what its own last handover has cost.
+void drawOwnHandover(Canvas& canvas, const RecipeView& lock, const QRectF& area) {
+    if (lock.handover.waiting == 0) return;
+    const QRectF line = lineOf(area, 0, std::min(2.8, area.height()));
+    canvas.begin(keyOf("own handover", lock.naive ? 1 : 0), {}, line);
+    canvas.box(line, canvas.tinted(lock.naive ? Ink::Down : Ink::Leading));
+    canvas.text(line, {ViewText::tr("%1 of %2 woken").arg(lock.handover.woken).arg(lock.handover.waiting)},
+                {line.height() >= 1.8 ? TextSize::Large : TextSize::Body, FontRole::Strong, Qt::AlignHCenter});
 }
 
 /// The user has started a lock with a herd, or has asked for the comparison. One waiting client is no herd.
@@ -143,8 +151,13 @@ void drawRivalHolders(Canvas& canvas, const RecipeView& recipe, const QStringLis
 
 }  // namespace
 
+QString watchPatternWords(bool isHerd) {
+    return isHerd ? ViewText::tr("all watch the holder (herd)") : ViewText::tr("each watches the one ahead");
+}
+
 bool hasLockFooter(const LockPicture& picture) {
-    return picture.recipe.lastUse.client || isHerdAtIssue(picture) || !rivalHoldersOf(picture.recipe).empty();
+    return picture.isBesideOther || picture.recipe.lastUse.client || isHerdAtIssue(picture) ||
+           !rivalHoldersOf(picture.recipe).empty();
 }
 
 void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
@@ -153,6 +166,7 @@ void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& ar
     if (const QStringList holders = rivalHoldersOf(recipe); !holders.empty())
         drawRivalHolders(canvas, recipe, holders, area);
     else if (recipe.lastUse.client) drawLockResource(canvas, picture, area);
+    else if (picture.isBesideOther) drawOwnHandover(canvas, recipe, area);
     else if (isHerdAtIssue(picture)) drawHandoverBars(canvas, picture, area);
 }
 

@@ -13,7 +13,9 @@ struct LockPicture {
     LockLine line;
     QRectF znodes, cards;  ///< the two rows; the arrows are between them
     double pitch = 0, gap = 0;
+    bool isBesideOther = false;  ///< The view shows a chain and a herd side by side.
 
+    int side() const { return isBesideOther && recipe.naive ? 1 : 0; }  ///< 1 for the herd beside a chain
     QRectF znode(std::size_t column) const { return cell(znodes, column); }
     QRectF card(std::size_t column) const { return cell(cards, column); }
     bool isFocusOnWake() const {
@@ -47,6 +49,8 @@ bool hasLockFooter(const LockPicture& picture);
 /// The protected resource once it has been used, and otherwise the cost of a handover with and without the herd.
 void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area);
 
+/// Says who watches whom in a herd, or in a chain.
+QString watchPatternWords(bool isHerd);
 /// "lock-…0002" for "/a/_c_UUID-lock-0000000002".
 QString lockZnodeName(const LockPicture& picture, const LockColumn& column);
 

@@ -13,7 +13,7 @@
 namespace zab {
 namespace {
 
-constexpr double kLockLeastPitch = 8, kLockRoomyPitch = 11, kLockWidestPitch = 20;
+constexpr double kLockLeastPitch = 8, kLockRoomyPitch = 11, kLockWidestPitch = 20, kLeastForTwoLocks = 44;
 constexpr std::size_t kLockMostColumns = 12;
 
 /// Real programs may do without sequential znodes, and then no number decides.
@@ -57,10 +57,12 @@ double drawRecipeTabs(Canvas& canvas, const ViewInput& in, const RecipeView& sho
     return x - line.left();
 }
 
-void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, QRectF line) {
-    line.setRight(line.right() -
-                  drawMenuButton(canvas, in, line.adjusted(0, 0, 0, -0.15), kRecipeMenu, ViewText::tr("Recipes")));
-    if (recipe && in.cluster.recipes.size() > 1 && !in.options.isQuiet) {
+void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, QRectF line,
+                      bool isBesideOther = false) {
+    if (!isBesideOther || recipe->naive)
+        line.setRight(line.right() -
+                      drawMenuButton(canvas, in, line.adjusted(0, 0, 0, -0.15), kRecipeMenu, ViewText::tr("Recipes")));
+    if (recipe && in.cluster.recipes.size() > 1 && !in.options.isQuiet && !isBesideOther) {
         line.setLeft(line.left() + drawRecipeTabs(canvas, in, *recipe, line));
     } else if (recipe) {
         const QString path = QString::fromStdString(recipe->path);
@@ -72,7 +74,10 @@ void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* rec
         line.setLeft(line.left() + canvas.userText(title, path, type) + 0.4);
     }
     canvas.begin({});
-    if (recipe && real::hasOnlyReadOnlySources(in.cluster))
+    if (isBesideOther)
+        canvas.text(line.adjusted(0.5, 0.1, 0, 0), {watchPatternWords(recipe->naive), {}},
+                    {TextSize::Body, FontRole::Strong});
+    else if (recipe && real::hasOnlyReadOnlySources(in.cluster))
         canvas.text(line.adjusted(0.5, 0.1, 0, 0),
                     {ViewText::tr("read-only server: may be outdated"), ViewText::tr("may be outdated"), {}},
                     {TextSize::Body, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
@@ -120,12 +125,14 @@ void placeLockRows(LockPicture& picture, const QRectF& area) {
     picture.cards = lineOf(area, legend + 6 + 3.6 * roominess, least + 2.5 * roominess);
 }
 
-void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area) {
+void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area,
+                       bool isBesideOther = false) {
     const auto columnsOf = [&area](double pitch) {
         return std::clamp<std::size_t>(static_cast<std::size_t>(area.width() / pitch), 4, kLockMostColumns);
     };
     LockPicture picture{
         in, recipe, lockLineOf(in, recipe, columnsOf(kLockRoomyPitch), columnsOf(kLockLeastPitch)), {}, {}};
+    picture.isBesideOther = isBesideOther;
     const auto count = static_cast<double>(std::max<std::size_t>(1, picture.line.columns.size()));
     picture.gap = std::clamp((area.width() / count - 6) * 0.25, area.width() < 25 ? 0.25 : 0.6, 2.8);
     picture.pitch = std::min(std::max(kLockWidestPitch, area.width() * 0.3), (area.width() + picture.gap) / count);
@@ -142,6 +149,21 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     drawLockFooter(canvas, picture, {QPointF(area.left(), picture.cards.bottom() + 0.5), area.bottomRight()});
 }
 
+/// A run that has only a chain and a herd, each with its own few clients, shows them side by side.
+bool hasChainAndHerd(const ViewInput& in, const QRectF& area) {
+    const std::vector<RecipeView>& all = in.cluster.recipes;
+    const auto fits = [](const RecipeView& lock) {
+        return lock.kind == RecipeKind::Lock && !lock.lastUse.client && lock.parts.size() <= 4 &&
+               lock.znodes.size() <= lock.parts.size();
+    };
+    const auto isInBoth = [&all](const RecipePartView& part) {
+        return findBy(all[1].parts, part.client, &RecipePartView::client) != nullptr;
+    };
+    return !in.cluster.isReal() && all.size() == 2 && all[0].naive != all[1].naive &&
+           area.width() >= kLeastForTwoLocks && std::ranges::all_of(all, fits) &&
+           std::ranges::none_of(all[0].parts, isInBoth);
+}
+
 QString whyNoLock(const ClusterView& cluster) {
     if (!cluster.isReal()) return ViewText::tr("No client holds or waits for a lock. Click Lock to add one.");
     return ViewText::tr("No lock has been found so far. If you know where one is, select it in the Tree view.");
@@ -152,8 +174,16 @@ QString whyNoLock(const ClusterView& cluster) {
 void drawLocks(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const RecipeView* recipe = shownRecipe(in.cluster, in.options.selected);
     drawHeading(canvas, roster.title, ViewText::tr("Locks"), {}, "lock");
-    drawLocksHeading(canvas, in, recipe, roster.heading);
     const QRectF body = roster.body();
+    if (hasChainAndHerd(in, body)) {
+        for (const RecipeView& lock : in.cluster.recipes) {
+            const double cut = body.width() / 2 + 1.4, left = lock.naive ? cut : 0;
+            drawLocksHeading(canvas, in, &lock, roster.heading.adjusted(left, 0, left - cut, 0), true);
+            drawRecipeColumns(canvas, in, lock, body.adjusted(left, 0, left - cut, 0), true);
+        }
+        return;
+    }
+    drawLocksHeading(canvas, in, recipe, roster.heading);
     if (recipe) return drawRecipeColumns(canvas, in, *recipe, body);
     canvas.paragraph(lineOf(body, body.height() * 0.35, 9, 2), whyNoLock(in.cluster),
                      softType(canvas, TextSize::Large, Qt::AlignHCenter));

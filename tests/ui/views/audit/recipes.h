@@ -46,6 +46,7 @@ inline void auditLockArrows(const Picture& p, const RecipeView& recipe) {
         return heads.size() == 1 && touches(way.shapes.at(0).points.first(), from) && touches(heads[0].tip, to);
     };
     for (const Item& way : p.all("lock watch")) {
+        if (way.target.path != recipe.path) continue;
         const RecipePartView* part = findBy(recipe.parts, way.client(), &RecipePartView::client);
         way.holds<"only a client that takes part watches">(part && isActive(*part));
         if (!part || way.rest.isEmpty()) continue;
@@ -55,6 +56,7 @@ inline void auditLockArrows(const Picture& p, const RecipeView& recipe) {
             recipe.naive);
     }
     for (const Item& way : p.all("lock notification")) {
+        if (way.target.path != recipe.path) continue;
         way.equal<"a notification is dashed until it arrives">(way.isDashed(), !has(recipe.wake.received, way.client()),
                                                                way.isDashed());
         if (!way.rest.isEmpty())
@@ -62,7 +64,10 @@ inline void auditLockArrows(const Picture& p, const RecipeView& recipe) {
                 has(recipe.wake.notified, way.client()) &&
                 joins(way, p.at("lock znode", recipe.wake.path), p.card(way.client())));
     }
-    p.one("lock wake").reads<"a herd's notifications are counted">(R"(^(\d+) ×)", recipe.wake.notified.size());
+    const bool isBesideChain =
+        recipe.naive && p.at("recipe tab", recipe.path).shapes.size() == 1 && p.all("recipe tab").size() == 2;
+    p.one(isBesideChain ? "herd wake" : "lock wake")
+        .reads<"a herd's notifications are counted">(R"(^(\d+) ×)", recipe.wake.notified.size());
 }
 
 inline void auditLockFooter(const Picture& p, const RecipeView& recipe) {
@@ -75,60 +80,65 @@ inline void auditLockFooter(const Picture& p, const RecipeView& recipe) {
         use.reads<"the last write has its token and its fate">(
             R"(token (\S+)\) (\w+))", spell(recipe.lastUse.token, recipe.lastUse.isAccepted ? "accepted" : "rejected"),
             !recipe.lastUse.isAccepted);
-    for (const Item* words : {&p.one("handover", recipe.naive ? 1 : 0), &p.whole})
+    for (const Item* words :
+         {&p.one("handover", recipe.naive ? 1 : 0), &p.one("own handover", recipe.naive ? 1 : 0), &p.whole})
         words->reads<"a handover counts whom it woke">(
             words == &p.whole ? R"(woke (\d+) of (\d+))" : R"((\d+) of (\d+) woken)",
             spell(recipe.handover.woken, recipe.handover.waiting), recipe.handover.woken != recipe.handover.waiting);
 }
 
-inline void auditLocks(const Picture& p) {
-    const RecipeView* recipe = nullptr;
-    for (const Item& tab : p.all("recipe tab")) {
-        if (p.all("recipe tab").size() == 1 || Picture::hasInk(tab.shapes.at(0).fill, Ink::Text))
-            recipe = recipeIn(p.cluster, tab.target.path);
-        tab.reads<"a tab counts the other recipes">(R"(^\+(\d+) more)", p.cluster.recipes.size() - 1);
-    }
-    p.whole.equal<"a recipe is shown if there is one">(recipe != nullptr, !p.cluster.recipes.empty());
-    if (!recipe) return;
+inline void auditRecipe(const Picture& p, const RecipeView& recipe) {
     std::array<int, 2> folded{};
     for (const Item& fold : p.all("lock fold")) folded.at(static_cast<std::size_t>(fold.second)) += fold.more();
-    int hiddenZnodes = !isChain(recipe->kind) && recipe->exists && !p.at("lock znode", recipe->path) ? 1 : 0,
+    int hiddenZnodes = !isChain(recipe.kind) && recipe.exists && !p.at("lock znode", recipe.path) ? 1 : 0,
         hiddenClients = 0;
     double left = 0;
-    for (const RecipeZnodeView& znode : recipe->znodes) {
+    for (const RecipeZnodeView& znode : recipe.znodes) {
         const Item& box = p.at("lock znode", znode.path);
         if (!box) ++hiddenZnodes;
         box.holds<"a znode in line is not deleted">(!box.isDashed(), box.isDrawn);
         box.reads<"a znode in line names its owner">(R"(^(?:owner |orphaned by )?(C\d+)$)", znode.owner,
                                                      znode.number > 0);
         box.reads<"a znode in line has its number">(R"(…0*(\d+)$)", numberOf(znode.path), znode.number > 9);
-        if (box && isChain(recipe->kind))
+        if (box && isChain(recipe.kind))
             box.holds<"a line is in the order of its numbers">(
                 std::exchange(left, box.bounds.left()) < box.bounds.left(), znode.number > 1);
     }
-    for (const RecipePartView& part : recipe->parts) {
-        auditContender(p, *recipe, part);
+    for (const RecipePartView& part : recipe.parts) {
+        auditContender(p, recipe, part);
         if (!p.one("lock part", part.client.value)) ++hiddenClients;
         // A znode exists even if the only server that has applied its creation is down.
-        const bool isUnapplied = isChain(recipe->kind) && recipe->server && !part.znode.empty() &&
-                                 p.server(recipe->server).lastProcessed < part.token;
+        const bool isUnapplied = isChain(recipe.kind) && recipe.server && !part.znode.empty() &&
+                                 p.server(recipe.server).lastProcessed < part.token;
         if (isUnapplied && !p.at("lock znode", part.znode)) ++hiddenZnodes;
     }
     p.whole.equal<"the folds count the hidden znodes">(folded[0], hiddenZnodes, hiddenZnodes > 1);
-    if (std::ranges::all_of(recipe->parts, isActive) && std::ranges::all_of(p.cluster.clients, &ClientView::alive))
+    if (std::ranges::all_of(recipe.parts, isActive) && std::ranges::all_of(p.cluster.clients, &ClientView::alive))
         p.whole.equal<"the folds count the hidden clients">(folded[1], hiddenClients, hiddenClients > 1);
-    const auto hiddenDone = std::ranges::count_if(recipe->parts, [&p](const RecipePartView& part) {
+    const auto hiddenDone = std::ranges::count_if(recipe.parts, [&p](const RecipePartView& part) {
         return part.state == RecipeState::Done && !p.one("lock part", part.client.value);
     });
-    const bool areAllRecent = std::ranges::all_of(recipe->parts, [&p](const RecipePartView& part) {
+    const bool areAllRecent = std::ranges::all_of(recipe.parts, [&p](const RecipePartView& part) {
         return isActive(part) || part.reason >= p.cluster.experiment.first;
     });
     if (folded[1] == 0 && areAllRecent)
         p.whole.reads<"the clients that are done and hidden are counted">(R"(done, not shown: (\d+))", hiddenDone);
-    p.at("lock znode", recipe->path)
-        .reads<"a recipe's parent counts its children">(R"(children: (\d+))", recipe->childCount);
-    auditLockArrows(p, *recipe);
-    auditLockFooter(p, *recipe);
+    p.at("lock znode", recipe.path)
+        .reads<"a recipe's parent counts its children">(R"(children: (\d+))", recipe.childCount);
+    auditLockArrows(p, recipe);
+    auditLockFooter(p, recipe);
+}
+
+/// A recipe is shown if its tab is filled, or if it has a title instead of a tab.
+inline void auditLocks(const Picture& p) {
+    bool isAnyShown = false;
+    for (const Item& tab : p.all("recipe tab")) {
+        tab.reads<"a tab counts the other recipes">(R"(^\+(\d+) more)", p.cluster.recipes.size() - 1);
+        if (tab.shapes.at(0).kind != ShapeKind::Label && !Picture::hasInk(tab.shapes.at(0).fill, Ink::Text)) continue;
+        isAnyShown = true;
+        auditRecipe(p, *recipeIn(p.cluster, tab.target.path));
+    }
+    p.whole.equal<"a recipe is shown if there is one">(isAnyShown, !p.cluster.recipes.empty());
 }
 
 inline void auditWaiters(const Picture& p) {

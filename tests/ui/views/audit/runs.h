@@ -107,6 +107,9 @@ inline std::vector<StagedRun> runsOfClients(const std::string& start) {
         {"herd", "servers 3",
          start + "C4-C5 connect;" + times(5, "C% lock /h naive; run 100ms;") + "look; C1 release /h; look 3 6;" +
              times(4, "C% lock /l; run 100ms;") + "C1 release /l; run 1s; look;"},
+        {"chain-and-herd", "servers 3",
+         start + "C4-C6 connect; run 1s; C1-C3 lock /l; C4 lock /h naive; run 100ms; C5-C6 lock /h naive; run 1s; look;"
+                 "C1 release /l; C4 release /h; look 3 6; run 1s; look;"},
         {"fencing", "servers 3",
          start + times(3, "C% lock /l; run 100ms;") +
              R"(look; C1 use /l "x"; run 1s; cut C1; expire C1; run 1s; C2 use /l "y";)"
