@@ -192,6 +192,8 @@ void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client,
         look.shortTitle = registry == Registry::ZooKeeper ? ViewText::tr("Got a list") : ViewText::tr("Own copy");
     if (in.isPlain()) look.title = look.shortTitle;
     if (canvas.hasWords()) canvas.describe(name, capAnswerSentence(*answer, look, {call, ago}));
+    // How a retry has ended matters more than why the list is old.
+    if (answer->failedCalls > 0 && canvas.widthOf(look.title + call) + 1 > room.width()) look.title = look.shortTitle;
     const Tone tone = isOld ? canvas.plain() : canvas.tinted(look.ink);
     const Edge edge = isOld ? Edge::Dashed : Edge::Normal;
     canvas.box(cell, tone, isCapAnswerInFocus(in, client, *answer) ? Edge::Bold : edge);
