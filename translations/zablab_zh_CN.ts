@@ -4017,6 +4017,10 @@
         <translation>等待者都得不到</translation>
     </message>
     <message>
+        <source>No client</source>
+        <translation>没有客户端</translation>
+    </message>
+    <message>
         <source>A lock is free as soon as its holder crashes.</source>
         <translation>持有者一崩溃，锁就立刻释放。</translation>
     </message>
@@ -32412,6 +32416,11 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>lost</source>
         <translation>已失去</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <comment>of packets</comment>
+        <translation>已丢失</translation>
     </message>
     <message>
         <source>leaving</source>

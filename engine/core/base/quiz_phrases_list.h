@@ -292,6 +292,8 @@ ZAB_PHRASE(quizHintLock, 0,
                "Engine",
                "Look at the znodes under the lock. Which has the lowest sequence number, and when is it deleted?"))
 ZAB_PHRASE(quizNoClient, 0, QT_TRANSLATE_NOOP("Engine", "None of the waiting clients"))
+// "Nobody" is for servers, and its translations say that there is no leader.
+ZAB_PHRASE(quizNoClientAtAll, 0, QT_TRANSLATE_NOOP("Engine", "No client"))
 ZAB_PHRASE(quizBeliefLockIsFreed, 0, QT_TRANSLATE_NOOP("Engine", "A lock is free as soon as its holder crashes."))
 ZAB_PHRASE(quizBeliefRace, 0, QT_TRANSLATE_NOOP("Engine", "Clients race, and one connected to the leader wins."))
 ZAB_PHRASE(quizBeliefLastAsker, 0, QT_TRANSLATE_NOOP("Engine", "The client that asked last is served first."))

@@ -74,7 +74,7 @@ ClientId askWhoWakes(ProblemWriter& writer, const std::vector<ClientId>& line, s
         if (client == next) option.reason = say::problemWakes(client, leaver);
         draft.answers.push_back(std::move(option));
     }
-    draft.answers.push_back({say::quizNobody, "otherwise", say::quizBeliefPolling,
+    draft.answers.push_back({say::quizNoClientAtAll, "otherwise", say::quizBeliefPolling,
                              next ? Phrase() : say::problemNobodyWakes(leaver), lineOf("no session", leaver)});
     writer.ask(draft);
     return next;
@@ -214,7 +214,7 @@ void lock(ProblemWriter& writer) {
         if (client == holder) option.reason = (place == 0 ? say::problemTakesLock : say::problemKeepsLock)(client);
         draft.answers.push_back(std::move(option));
     }
-    draft.answers.push_back({say::quizNobody, lineOf("no holder", kPrinter), say::quizBeliefAskAgain});
+    draft.answers.push_back({say::quizNoClientAtAll, lineOf("no holder", kPrinter), say::quizBeliefAskAgain});
     writer.ask(draft);
 }
 

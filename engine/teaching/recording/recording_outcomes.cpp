@@ -158,7 +158,7 @@ private:
         choices.reserve(Option::kUsual);
         for (const ClientId client : candidates)
             choices.push_back(choice(actorWords(client), std::string(held).append(" ").append(actorWords(client))));
-        choices.push_back(choice(say::outcomeNobody, "no " + held));
+        choices.push_back(choice(say::quizNoClientAtAll, "no " + held));
         if (choices.size() < Option::kUsual && candidates.size() > 1)
             choices.push_back(choice(say::outcomeSeveral, "otherwise"));
         offer(

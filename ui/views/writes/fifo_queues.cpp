@@ -45,9 +45,9 @@ std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& l
         return e->actor == ActorId(learner.id) && e->message == MessageType::Ack;
     };
     if (lostBetween(learner, leader) == 1 && std::ranges::any_of(lossesOfStep(in), isAck))
-        return {ViewText::tr("its ACK was lost in the crash"), ViewText::tr("lost")};
+        return {ViewText::tr("its ACK was lost in the crash"), ViewText::tr("lost", "of packets")};
     if (const auto lost = lostBetween(leader, learner) + lostBetween(learner, leader); lost > 0)
-        return {ViewText::tr("lost in the crash: %1").arg(lost), ViewText::tr("lost")};
+        return {ViewText::tr("lost in the crash: %1").arg(lost), ViewText::tr("lost", "of packets")};
     const auto held = std::ranges::count_if(out, &PacketView::held);
     const QString cut = ViewText::tr("link cut");
     if (link.cutAB || link.cutBA)

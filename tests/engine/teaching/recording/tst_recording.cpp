@@ -368,6 +368,7 @@ private slots:
         d.type({"run 15s", "thaw C1", "run 5s", "crash S3", "run 5s"});
         const std::vector<QuestionTopic> topics = d.lesson().verdicts.front().outcomes;
         QCOMPARE(topics.at(0).key, "holder /e");
+        QVERIFY(std::ranges::count(topics.at(0).choices, "No client", &Choice::text) == 1);
         QVERIFY(topics.at(1).key == "session C1" && topics.at(1).changes && !topics.at(2).changes);
         d.add(Kind::Reveal, "C1 has a new session by now.");
         const QStringList changes = changesIn(d);

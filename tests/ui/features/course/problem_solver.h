@@ -190,7 +190,7 @@ private:
         }
         QStringList line = byNumber.values();
         const QString leaver = firstIn(isFirst ? m_question : m_earlier, R"(C\d)");
-        if (isFirst) return {line.value(line.indexOf(leaver) + 1, "Nobody")};
+        if (isFirst) return {line.value(line.indexOf(leaver) + 1, "No client")};
         line.removeAll(leaver);
         return {line.value(0)};
     }

@@ -161,6 +161,17 @@ private slots:
         QCOMPARE(faults.join('\n'), QString());
     }
 
+    void inChineseOnlyAnElectionOffersNoLeader() {
+        Language texts;
+        texts.use("zh_CN");
+        const QString lock = text(problemText({Skill::Lock, 7}, inPresentLanguage));
+        const QString election = text(problemText({Skill::Election, 7}, inPresentLanguage));
+        texts.use("en");
+        QCOMPARE(lock.count("option \"没有客户端\""), 2);
+        QVERIFY2(!lock.contains("没有 leader"), qPrintable(lock));
+        QVERIFY2(election.contains("option \"没有 leader\""), qPrintable(election));
+    }
+
     void theSameNameGivesTheSameProblem() {
         for (const Skill skill : allSkills()) {
             QCOMPARE(problemText({skill, 7}, english), problemText({skill, 7}, english));
