@@ -359,7 +359,7 @@
     </message>
     <message>
         <source>every server</source>
-        <translation>每台服务器</translation>
+        <translation>所有服务器</translation>
     </message>
     <message>
         <source>%1 tries to use the resource protected by the lock on %2.</source>
@@ -447,7 +447,7 @@
     </message>
     <message>
         <source>%1 stops writing.</source>
-        <translation>%1 结束它的负载。</translation>
+        <translation>%1 停止写入。</translation>
     </message>
     <message>
         <source>%1 starts sending writes: %2 at a time, %3 in total.</source>
@@ -463,7 +463,7 @@
     </message>
     <message>
         <source>%1 sends a multiRead request: %2.</source>
-        <translation>%1 在同一时刻读取：%2。</translation>
+        <translation>%1 发送 multiRead 请求：%2。</translation>
     </message>
     <message>
         <source>%1 sends %2</source>
@@ -563,11 +563,11 @@
     </message>
     <message>
         <source>The network split into these sides: %1.</source>
-        <translation>网络分成了这几部分：%1。</translation>
+        <translation>发生网络分区，分成了 %1。</translation>
     </message>
     <message>
         <source>A partition cut %1 off from the rest.</source>
-        <translation>网络分区把 %1 与其余部分隔开了。</translation>
+        <translation>发生网络分区，%1 被隔开。</translation>
     </message>
     <message>
         <source>%1 started.</source>
@@ -575,7 +575,7 @@
     </message>
     <message>
         <source>%1 crashed.</source>
-        <translation>%1 崩溃了。</translation>
+        <translation>%1 崩溃。</translation>
     </message>
     <message>
         <source>%1 froze.</source>
@@ -685,7 +685,7 @@
     </message>
     <message>
         <source>%1 was placed next to %2.</source>
-        <translation>%1 被放到了 %2 旁边。</translation>
+        <translation>%1 部署在 %2 旁边。</translation>
     </message>
     <message>
         <source>%1 is no longer next to any server.</source>
@@ -717,7 +717,7 @@
     </message>
     <message>
         <source>%1 passed, and nothing was delivered.</source>
-        <translation>过去了 %1，其间没有任何消息送达。</translation>
+        <translation>%1 过去了，其间没有任何消息送达。</translation>
     </message>
     <message>
         <source>%1 went next, ahead of everything else that was due.</source>
@@ -797,48 +797,48 @@
     </message>
     <message>
         <source>Writing an epoch or a snapshot was set to take %2 on %1.</source>
-        <translation>%1 写 epoch 或快照的耗时被设为 %2。</translation>
+        <translation>%1 写 epoch 或快照的耗时改为 %2。</translation>
     </message>
     <message>
         <source>An fsync on %1 was set to take %2.</source>
-        <translation>%1 上一次 fsync 的耗时被设为 %2。</translation>
+        <translation>%1 的 fsync 耗时改为 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s disk began to lie, reporting each fsync as done without writing anything.</source>
-        <translation>%1 的磁盘开始说谎：每次 fsync 都报告完成，却什么也不写。</translation>
+        <translation>%1 的磁盘开始谎报：每次 fsync 都报告完成，其实什么也没写。</translation>
     </message>
     <message>
         <source>%1&apos;s disk stopped lying.</source>
-        <translation>%1 的磁盘不再说谎。</translation>
+        <translation>%1 的磁盘不再谎报。</translation>
     </message>
     <message>
         <source>%1 was set to take %2 to check each write as the leader.</source>
-        <translation>%1 作为 leader 检查每个写入的耗时被设为 %2。</translation>
+        <translation>%1 担任 leader 时，校验每个写请求的耗时改为 %2。</translation>
     </message>
     <message>
         <source>%1 was set to take %2 to apply each write.</source>
-        <translation>%1 应用每个写入的耗时被设为 %2。</translation>
+        <translation>%1 应用每个事务的耗时改为 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s clock was set to %2% of normal speed.</source>
-        <translation>%1 的时钟被设为正常速度的 %2%。</translation>
+        <translation>%1 的时钟速度改为正常的 %2%。</translation>
     </message>
     <message>
         <source>%1&apos;s disk got free space again.</source>
-        <translation>%1 的磁盘又有了空间。</translation>
+        <translation>%1 的磁盘腾出了空间。</translation>
     </message>
     <message>
         <source>%1&apos;s %2 got free space again.</source>
         <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>%1 的 %2 又有了空间。</translation>
+        <translation>%1 的 %2 腾出了空间。</translation>
     </message>
     <message>
         <source>The latency between %1 and %2 was set to %3.</source>
-        <translation>%1 和 %2 之间的延迟被设为 %3。</translation>
+        <translation>%1 与 %2 之间的延迟改为 %3。</translation>
     </message>
     <message>
         <source>The latency on all of %1&apos;s links was set to %2.</source>
-        <translation>%1 所有链路的延迟被设为 %2。</translation>
+        <translation>%1 所有链路的延迟改为 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s connection broke, which did not end its session.</source>
@@ -850,7 +850,7 @@
     </message>
     <message>
         <source>The delay of every packet to or from %1 was set to %2.</source>
-        <translation>%1 收发的每个数据包的延迟被设为 %2。</translation>
+        <translation>%1 收发数据包的延迟改为 %2。</translation>
     </message>
     <message>
         <source>The delay of %1&apos;s packets was removed.</source>
@@ -858,7 +858,7 @@
     </message>
     <message>
         <source>Each of %1&apos;s callbacks was set to take %2.</source>
-        <translation>%1 每次回调的耗时被设为 %2。</translation>
+        <translation>%1 每次回调的耗时改为 %2。</translation>
     </message>
     <message>
         <source>all disks: %1</source>
@@ -870,19 +870,19 @@
     </message>
     <message>
         <source>all disks lie</source>
-        <translation>所有磁盘说谎</translation>
+        <translation>所有磁盘谎报落盘</translation>
     </message>
     <message>
         <source>all disks honest</source>
-        <translation>所有磁盘不再说谎</translation>
+        <translation>所有磁盘不再谎报</translation>
     </message>
     <message>
         <source>%1&apos;s disk lies</source>
-        <translation>%1 的磁盘说谎</translation>
+        <translation>%1 的磁盘谎报落盘</translation>
     </message>
     <message>
         <source>%1&apos;s disk honest</source>
-        <translation>%1 的磁盘不再说谎</translation>
+        <translation>%1 的磁盘不再谎报</translation>
     </message>
     <message>
         <source>%1&apos;s disk full</source>
@@ -986,11 +986,11 @@
     </message>
     <message>
         <source>%1 race</source>
-        <translation>%1 竞争写入</translation>
+        <translation>%1 并发写</translation>
     </message>
     <message>
         <source>Only %1&apos;s process ended, so its disk lost nothing.</source>
-        <translation>%1 只是进程退出了，所以它的磁盘没有丢失任何内容。</translation>
+        <translation>%1 只是进程退出，磁盘上的数据没有丢失。</translation>
     </message>
     <message>
         <source>%1 stopped</source>
@@ -1053,7 +1053,7 @@
     </message>
     <message>
         <source>A and B got there at the same time</source>
-        <translation>时间相同</translation>
+        <translation>两边同时发生</translation>
     </message>
     <message>
         <source>%1 got there %2 later</source>
@@ -1081,7 +1081,7 @@
     </message>
     <message>
         <source>A client has gotten its turn in both branches: %1.</source>
-        <translation>两边都轮到了一个客户端：%1。</translation>
+        <translation>两边都有客户端排到了：%1。</translation>
     </message>
     <message>
         <source>A property is violated in both branches: %1.</source>
@@ -1552,7 +1552,7 @@
     <name>Defect</name>
     <message>
         <source>A rejoining server keeps transactions that the new leader does not have.</source>
-        <translation>归来的服务器保留了新 leader 没有的事务。</translation>
+        <translation>重新加入的服务器保留了新 leader 没有的事务。</translation>
     </message>
     <message>
         <source>A follower acknowledges NEWLEADER before writing the transactions that came with it.</source>
@@ -3226,11 +3226,11 @@
     </message>
     <message>
         <source>Here is the same run with a change: %1.</source>
-        <translation>再来一次，不同的是：%1。</translation>
+        <translation>换个条件再运行一次：%1。</translation>
     </message>
     <message>
         <source>Now “%1” is correct. What changed: %2.</source>
-        <translation>这次正确的是“%1”，因为改了条件（%2）。</translation>
+        <translation>条件改变后（%2），正确答案变成了“%1”。</translation>
     </message>
     <message>
         <source>without “%1”</source>
@@ -3442,7 +3442,7 @@
     </message>
     <message>
         <source>Several clients at once</source>
-        <translation>多个客户端同时</translation>
+        <translation>同时有多个客户端</translation>
     </message>
     <message>
         <source>Will %1&apos;s session still be alive?</source>
@@ -3470,15 +3470,15 @@
     </message>
     <message>
         <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>%1, %2, and %3</source>
-        <translation>%1、%2 和 %3</translation>
+        <translation>%1、%2、%3</translation>
     </message>
     <message>
         <source>%1, %2, %3, and %4</source>
-        <translation>%1、%2、%3 和 %4</translation>
+        <translation>%1、%2、%3、%4</translation>
     </message>
     <message>
         <source>%1, %2, %3</source>
@@ -3498,11 +3498,11 @@
     </message>
     <message>
         <source>There is no clear question to ask here. Start or thaw servers, heal links, or step forward, then try again.</source>
-        <translation>此刻没有答案明确的问题。请启动或解冻服务器、恢复链路，或者再走几步，然后再问。</translation>
+        <translation>此处出不了答案明确的题。请启动或解冻服务器、恢复链路，或者再走几步，然后重试。</translation>
     </message>
     <message>
         <source>There is no clear question to ask here. Stop the load, heal any cut links, or step forward, then try again.</source>
-        <translation>此刻没有答案明确的问题。请停止负载、恢复被切断的链路，或者再走几步，然后再问。</translation>
+        <translation>此处出不了答案明确的题。请停止负载、恢复被切断的链路，或者再走几步，然后重试。</translation>
     </message>
     <message>
         <source>An election is in progress. Which server will be elected?</source>
@@ -3518,7 +3518,7 @@
     </message>
     <message>
         <source>None of them</source>
-        <translation>一个都没有</translation>
+        <translation>都选不上</translation>
     </message>
     <message>
         <source>The largest id always wins.</source>
@@ -3546,7 +3546,7 @@
     </message>
     <message>
         <source>The newest history wins, even with that rule disabled.</source>
-        <translation>即使关闭了这条规则，也是历史最新的当选。</translation>
+        <translation>即使关闭了这条规则，也是数据最新的当选。</translation>
     </message>
     <message>
         <source>A majority of the remaining servers is enough.</source>
@@ -3570,15 +3570,15 @@
     </message>
     <message>
         <source>%1 outranks %2: epoch %3 is higher than epoch %4, and epochs are compared first.</source>
-        <translation>%1 胜过 %2：它的 epoch %3 高于 %4，而最先比较的就是 epoch。</translation>
+        <translation>%1 的 epoch（%3）比 %2 的（%4）大，而选票先比 epoch，所以 %1 胜出。</translation>
     </message>
     <message>
         <source>%1 outranks %2: the epochs are equal, and zxid %3 is newer than zxid %4.</source>
-        <translation>%1 胜过 %2：epoch 相同，而它的 zxid %3 比 %4 新。</translation>
+        <translation>两者 epoch 相同，%1 的 zxid（%3）比 %2 的（%4）大，所以 %1 胜出。</translation>
     </message>
     <message>
         <source>%1 outranks %2 on id alone: the rule that compares histories is disabled.</source>
-        <translation>%1 只凭 id 就胜过 %2：比较历史的规则已关闭。</translation>
+        <translation>“比较数据新旧”的规则已关闭，所以 %1 仅凭 myid 就胜过了 %2。</translation>
     </message>
     <message>
         <source>%2 cannot reach %1. %3</source>
@@ -3586,11 +3586,11 @@
     </message>
     <message>
         <source>%1 has a quorum. Its side has %2 of %3 voters and needs %4.</source>
-        <translation>%1 这一侧有 %2 个投票者（共 %3 个），需要 %4 个：已够。</translation>
+        <translation>%1 这一侧有 %2 个投票者（共 %3 个），需要 %4 个，已经够了。</translation>
     </message>
     <message>
         <source>The voters on %1&apos;s side have enough weight in enough groups to form a quorum.</source>
-        <translation>%1 这边的投票者在足够多的组里有足够的权重：已够。</translation>
+        <translation>%1 这一侧的投票者，在足够多的组里凑够了权重。</translation>
     </message>
     <message>
         <source>No server can gather enough weight in enough groups. Voters that are down or unreachable still count.</source>
@@ -3602,7 +3602,7 @@
     </message>
     <message>
         <source>A partition cuts %1 off from the others. Who will be the leader %2 s later?</source>
-        <translation>网络分区把 %1 与其余服务器隔开。%2 秒后谁是 leader？</translation>
+        <translation>发生网络分区，%1 被隔开。%2 秒后谁是 leader？</translation>
     </message>
     <message>
         <source>%1, as before</source>
@@ -3642,11 +3642,11 @@
     </message>
     <message>
         <source>%1 starts. It has a larger id than the leader, %2. What happens?</source>
-        <translation>%1 启动，它的 myid 比 leader %2 的大。会发生什么？</translation>
+        <translation>%1 启动，myid 比现任 leader %2 大。接下来会怎样？</translation>
     </message>
     <message>
         <source>How do the others reply when they receive the newcomer&apos;s vote?</source>
-        <translation>新来者的选票到达时，其他服务器会怎样应答？</translation>
+        <translation>其他服务器收到新服务器的选票后，会怎样应答？</translation>
     </message>
     <message>
         <source>%1 takes over from %2</source>
@@ -3666,7 +3666,7 @@
     </message>
     <message>
         <source>%1 learns that a quorum is already following %2, so it joins them. Ids matter only during an election.</source>
-        <translation>%1 得知已有足够的服务器跟随 %2，于是加入。只有在选 leader 时才比较 id。</translation>
+        <translation>%1 得知已有足够多的服务器跟随 %2，于是也直接跟随。myid 只在选举时才比较。</translation>
     </message>
     <message>
         <source>The leader %2 crashes now, before %1 is committed. What happens to %1?</source>
@@ -3698,11 +3698,11 @@
     </message>
     <message>
         <source>The new leader %1 does not have %2, and the leader&apos;s log defines the history.</source>
-        <translation>新 leader %1 没有 %2，而历史以它的日志为准。</translation>
+        <translation>新 leader %1 没有 %2，而一切以 leader 的日志为准。</translation>
     </message>
     <message>
         <source>The leader %1 crashes after %2. Later, %3 opens a session (a write). What is the next zxid?</source>
-        <translation>leader %1 在 %2 之后崩溃。随后 %3 建立会话，这也是一次写入。下一个分配的 zxid 是多少？</translation>
+        <translation>最后一个 zxid 是 %2，这时 leader %1 崩溃。随后 %3 建立会话，这也是一次写入。下一个 zxid 是多少？</translation>
     </message>
     <message>
         <source>A zxid has two parts. What happens to each when the leader changes?</source>
@@ -3726,11 +3726,11 @@
     </message>
     <message>
         <source>%1, connected to %2, now creates %3. Will it get an OK within 1 s?</source>
-        <translation>连在 %2 上的 %1 此刻创建 %3。它是否会在 1 秒内得到 OK？</translation>
+        <translation>%1 此刻通过 %2 创建 %3，1 秒内是否会收到 OK？</translation>
     </message>
     <message>
         <source>An fsync now takes 2 s on %1. %2 creates %3. Will it get an OK within 1 s?</source>
-        <translation>%1 的 fsync 现在要 2 秒。%2 创建 %3，是否会在 1 秒内得到 OK？</translation>
+        <translation>%1 现在每次 fsync 要 2 秒。%2 创建 %3，1 秒内是否会收到 OK？</translation>
     </message>
     <message>
         <source>Which voters can get the write to disk and tell the leader in time? Are there enough of them?</source>
@@ -3754,7 +3754,7 @@
     </message>
     <message>
         <source>%1 is committed with ACKs from %2 of %3 voters. That is a quorum, so the leader does not wait for the rest.</source>
-        <translation>%1 得到 %2 个 ACK（投票者共 %3 个）就提交了：已够，leader 不等其余的。</translation>
+        <translation>%1 收到 %2 个 ACK（投票者共 %3 个）就提交了。ACK 已够，leader 不再等其余的。</translation>
     </message>
     <message>
         <source>ACKs for %1: %2 so far, %3 needed. Without a quorum, the write is not committed, and the client gets no OK.</source>
@@ -3770,7 +3770,7 @@
     </message>
     <message>
         <source>%1 creates %2. At the moment the leader commits it, which servers have it in their tree?</source>
-        <translation>%1 创建 %2。leader 提交的那一刻，哪些服务器的树里有它？</translation>
+        <translation>%1 创建 %2。leader 提交的那一刻，哪些服务器的数据树里已有这个节点？</translation>
     </message>
     <message>
         <source>How does a follower learn that a proposal is committed?</source>
@@ -3798,23 +3798,23 @@
     </message>
     <message>
         <source>%1 starts. How does the leader %2 bring %1 up to date?</source>
-        <translation>%1 启动。leader %2 用什么方式让它同步？</translation>
+        <translation>%1 启动。leader %2 会用哪种方式向 %1 同步数据？</translation>
     </message>
     <message>
         <source>%1&apos;s links are healed. How does the leader %2 bring %1 up to date?</source>
-        <translation>%1 的链路恢复。leader %2 用什么方式让它同步？</translation>
+        <translation>%1 的链路恢复。leader %2 会用哪种方式向 %1 同步数据？</translation>
     </message>
     <message>
         <source>Where does that server&apos;s log end? Is its last entry in the leader&apos;s log?</source>
-        <translation>它的日志到哪里结束？leader 的日志里有这一条吗？</translation>
+        <translation>那台服务器的日志到哪一条？leader 的日志里有这一条吗？</translation>
     </message>
     <message>
         <source>DIFF: it gets only what it missed</source>
-        <translation>DIFF：只补发它缺少的部分</translation>
+        <translation>DIFF：只补发缺少的部分</translation>
     </message>
     <message>
         <source>TRUNC: its log is truncated first</source>
-        <translation>TRUNC：先截断它的日志</translation>
+        <translation>TRUNC：先截断日志</translation>
     </message>
     <message>
         <source>SNAP: it gets the whole tree</source>
@@ -3822,43 +3822,43 @@
     </message>
     <message>
         <source>The leader can always pick up where a server left off.</source>
-        <translation>leader 总能从服务器停下的地方接着发。</translation>
+        <translation>无论落后多少，leader 都能接着补发。</translation>
     </message>
     <message>
         <source>A returning server always has its log truncated.</source>
-        <translation>任何回来的服务器，都靠截断日志来对齐。</translation>
+        <translation>服务器重新加入时，总要截断日志。</translation>
     </message>
     <message>
         <source>A returning server always gets the whole tree.</source>
-        <translation>离开过的服务器总会收到整棵树。</translation>
+        <translation>服务器重新加入时，总会收到整棵树。</translation>
     </message>
     <message>
         <source>%1&apos;s log ends at %2, and it has not missed any commits, so an empty DIFF is enough.</source>
-        <translation>%1 到 %2 为止，没有错过任何提交：一个空的 DIFF 就够了。</translation>
+        <translation>%1 的日志到 %2，没有错过任何提交，所以发一个空的 DIFF 就够了。</translation>
     </message>
     <message>
         <source>%1&apos;s log ends at %2, and the leader can continue from there, so a DIFF sends the rest, up to %3.</source>
-        <translation>%1 到 %2 为止，leader 能从那里接上：DIFF 补发其后直到 %3 的部分。</translation>
+        <translation>%1 的日志到 %2，leader 的日志接得上，所以用 DIFF 补发到 %3。</translation>
     </message>
     <message>
         <source>%1 has %2, which the leader has not committed, so TRUNC cuts %1&apos;s log back to %3.</source>
-        <translation>%1 有 %2，而 leader 没有提交过它：TRUNC 把日志截断到 %3。</translation>
+        <translation>%1 多出的 %2，leader 没有提交过，所以用 TRUNC 把 %1 的日志截断到 %3。</translation>
     </message>
     <message>
         <source>%1&apos;s log ends at %2, and the leader cannot fill the gap from its own log, so SNAP sends the whole tree.</source>
-        <translation>%1 到 %2 为止，leader 无法用日志从那里接上：SNAP 发送整棵树。</translation>
+        <translation>%1 的日志只到 %2，leader 的日志已经接不上，所以用 SNAP 发送整棵树。</translation>
     </message>
     <message>
         <source>%1, connected to %2, now reads %3. What does %1 get?</source>
-        <translation>连在 %2 上的 %1 此刻读取 %3。它会得到什么？</translation>
+        <translation>%1 此刻从 %2 读取 %3，结果是什么？</translation>
     </message>
     <message>
         <source>We cut off %1. %2 creates %3, then %4 reads it from %1. What does %4 get?</source>
-        <translation>切断 %1 的链路。%2 创建 %3，然后连在 %1 上的 %4 读取它。会得到什么？</translation>
+        <translation>切断 %1 的链路后，%2 创建 %3，接着 %4 从 %1 读取这个节点。结果是什么？</translation>
     </message>
     <message>
         <source>We cut off %1. %2 creates %3, then %4 calls sync and reads it from %1. What does %4 get?</source>
-        <translation>切断 %1 的链路。%2 创建 %3，然后连在 %1 上的 %4 先 sync 再读取。会得到什么？</translation>
+        <translation>切断 %1 的链路后，%2 创建 %3，接着 %4 在 %1 上先 sync 再读取这个节点。结果是什么？</translation>
     </message>
     <message>
         <source>Which of these requests can a server handle on its own, and which need the leader?</source>
@@ -3866,11 +3866,11 @@
     </message>
     <message>
         <source>The value %1</source>
-        <translation>数据 %1</translation>
+        <translation>读到 %1</translation>
     </message>
     <message>
         <source>The znode, with empty data</source>
-        <translation>这个 znode，数据为空</translation>
+        <translation>节点存在，数据为空</translation>
     </message>
     <message>
         <source>NONODE: there is no such znode</source>
@@ -3894,11 +3894,11 @@
     </message>
     <message>
         <source>%1 serves reads from its own tree and has not applied %2 yet.</source>
-        <translation>%1 用自己的树应答读请求，而它还没有应用 %2。</translation>
+        <translation>%1 直接读本地数据，而本地还没有应用 %2。</translation>
     </message>
     <message>
         <source>The sync request must go to the leader, which %1 cannot reach. The read is queued behind the sync.</source>
-        <translation>sync 必须经过 leader，而 %1 连不上 leader。读请求排在它后面等待。</translation>
+        <translation>sync 必须经过 leader，而 %1 连不上 leader，读请求只能排在 sync 后面等。</translation>
     </message>
     <message>
         <source>%1 owns the ephemeral znode %2</source>
@@ -3942,7 +3942,7 @@
     </message>
     <message>
         <source>A crash ends %1&apos;s connection, not its session. The leader waits for the %2 s session timeout.</source>
-        <translation>崩溃结束的是连接，不是 %1 的会话。leader 要等满 %2 秒的超时。</translation>
+        <translation>%1 崩溃只会断开连接，不会结束会话。leader 要等满 %2 秒的会话超时。</translation>
     </message>
     <message>
         <source>Calling close ends %1&apos;s session immediately. The same write deletes its ephemeral znodes.</source>
@@ -4002,7 +4002,7 @@
     </message>
     <message>
         <source>%1 releases the lock on %2. Which client gets it?</source>
-        <translation>%1 释放锁 %2。哪个客户端会得到它？</translation>
+        <translation>%1 释放锁 %2。哪个客户端会拿到锁？</translation>
     </message>
     <message>
         <source>%1 crashes while holding the lock on %2 (session timeout %3 s). Who holds it 2 s later?</source>
@@ -4014,7 +4014,7 @@
     </message>
     <message>
         <source>None of the waiting clients</source>
-        <translation>等待者都得不到</translation>
+        <translation>等待者都拿不到</translation>
     </message>
     <message>
         <source>No client</source>
@@ -4042,7 +4042,7 @@
     </message>
     <message>
         <source>%1&apos;s znode now has the lowest sequence number, %2. The lock is granted in order, not to the fastest client.</source>
-        <translation>剩下的 znode 中 %1 的编号最小，是 %2。锁按编号交接，不比谁快。</translation>
+        <translation>剩下的节点中 %1 的编号最小，是 %2。锁按编号交接，不比谁快。</translation>
     </message>
     <message>
         <source>%1&apos;s znode is still first in line: it stays until the session expires.</source>
@@ -4066,11 +4066,11 @@
     </message>
     <message>
         <source>All of them</source>
-        <translation>三个都会</translation>
+        <translation>全部唤醒</translation>
     </message>
     <message>
         <source>Waiting clients are not notified, so they keep polling.</source>
-        <translation>没有人通知等待的客户端：它们自己反复查询。</translation>
+        <translation>等锁的客户端收不到通知，只能不断轮询。</translation>
     </message>
     <message>
         <source>ZooKeeper knows who is next and wakes only that client.</source>
@@ -4086,7 +4086,7 @@
     </message>
     <message>
         <source>With this naive lock, every waiting client watches %1&apos;s znode. They all wake up, but only one gets the lock.</source>
-        <translation>在这种朴素的锁里，每个等待者都监听 %1 的 znode。它们全被唤醒，却只有一个能得到锁。</translation>
+        <translation>在这种朴素的锁里，所有等待者都监听 %1 的节点，所以全被唤醒，却只有一个能拿到锁。</translation>
     </message>
     <message>
         <source>ZabLab stopped computing this lesson&apos;s answers. Press the Home key to try again.</source>
@@ -4094,7 +4094,7 @@
     </message>
     <message>
         <source>At most %1 of %2 voters can reach each other, but a quorum is %3. Unavailable voters still count.</source>
-        <translation>能连在一起的投票者最多 %1 个（共 %2 个），需要 %3 个。停机或连不上的也计入总数。</translation>
+        <translation>互相连通的投票者最多 %1 个（共 %2 个），过半需要 %3 个。停机或连不上的也计入总数。</translation>
     </message>
     <message>
         <source>Count the voters that can still reach each other. A quorum is more than half of which total?</source>
@@ -4110,11 +4110,11 @@
     </message>
     <message>
         <source>%1 has %2, but the leader lacks it and has entries from a later epoch, so SNAP sends the whole tree.</source>
-        <translation>%1 有 leader 没有的 %2，而 leader 的日志接下来已是更晚的 epoch：SNAP 发送整棵树。</translation>
+        <translation>%1 多出一条 %2，而 leader 已有更晚 epoch 的写入，所以用 SNAP 发送整棵树。</translation>
     </message>
     <message>
         <source>The leader has not heard from %1 for %2 s, so it commits a write that ends the session and deletes the znode.</source>
-        <translation>leader 已有 %2 秒没有 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
+        <translation>leader 已有 %2 秒没收到 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
     </message>
     <message>
         <source>&apos;version %1&apos; works only as the first line of a document</source>
@@ -4166,7 +4166,7 @@
     </message>
     <message>
         <source>%1 outranks %2 because its id is larger. They are tied on epoch %3 and zxid %4.</source>
-        <translation>%1 凭更大的 myid 胜过 %2，但这只是因为两者都是 epoch %3、zxid %4。</translation>
+        <translation>两者的 epoch 都是 %3，zxid 都是 %4，所以 %1 凭更大的 myid 胜过 %2。</translation>
     </message>
     <message>
         <source>%1 is not a real client with an open connection</source>
@@ -4682,15 +4682,15 @@
     </message>
     <message>
         <source>%1 read %2 at zxid %3 and then at %4, so it never saw the value of write %5.</source>
-        <translation>%1 先在 zxid %3 读取了 %2，再次读取时已是 %4，因此从未见到写入 %5 的值。</translation>
+        <translation>%1 两次读取 %2，zxid 分别是 %3 和 %4，所以始终没读到事务 %5 写入的值。</translation>
     </message>
     <message>
         <source>Write %1 was on %2&apos;s disk.</source>
-        <translation>写入 %1 曾在 %2 的磁盘上。</translation>
+        <translation>事务 %1 曾在 %2 的磁盘上。</translation>
     </message>
     <message>
         <source>%1 read %2 with write %3 on %4, and later without it on %5.</source>
-        <translation>%1 先在 %4 上读取 %2，其中已有写入 %3；后来在 %5 上读到的却没有这次写入。</translation>
+        <translation>%1 先从 %4 读取 %2，读到了事务 %3 的结果；后来从 %5 读取，却读不到了。</translation>
     </message>
     <message>
         <source>the goal is reached without any move</source>
@@ -4734,7 +4734,7 @@
     </message>
     <message>
         <source>%1 got an OK for write %2. Servers that had it on disk at that point: %3.</source>
-        <translation>%1 的写入 %2 得到了 OK。当时已把它落盘的服务器：%3 台。</translation>
+        <translation>%1 的写入（%2）得到了 OK，当时已落盘的服务器有 %3 台。</translation>
     </message>
     <message>
         <source>a challenge needs a &apos;title&apos; line, by which share codes are matched to it</source>
@@ -4910,7 +4910,7 @@
     </message>
     <message>
         <source>Zxids</source>
-        <translation>zxid 编号</translation>
+        <translation>zxid</translation>
     </message>
     <message>
         <source>Election</source>
@@ -4930,7 +4930,7 @@
     </message>
     <message>
         <source>Catching up</source>
-        <translation>追上 leader</translation>
+        <translation>数据同步</translation>
     </message>
     <message>
         <source>Votes</source>
@@ -4950,23 +4950,23 @@
     </message>
     <message>
         <source>We crash %1. Can clients still write through %2?</source>
-        <translation>我们让 %1 崩溃。还能通过 %2 写入吗？</translation>
+        <translation>%1 崩溃。此后客户端是否还能通过 %2 写入？</translation>
     </message>
     <message>
         <source>The network cuts %1 off from the rest. Can clients still write through %2?</source>
-        <translation>网络把 %1 与其余服务器隔开。还能通过 %2 写入吗？</translation>
+        <translation>网络出现故障，%1 与其余服务器不通。此后客户端是否还能通过 %2 写入？</translation>
     </message>
     <message>
         <source>We crash %1. The network cuts %2 off from the rest. Can clients still write through %3?</source>
-        <translation>我们让 %1 崩溃，网络又把 %2 与其余服务器隔开。还能通过 %3 写入吗？</translation>
+        <translation>%1 崩溃，随后网络出现故障，%2 与其余服务器不通。此后客户端是否还能通过 %3 写入？</translation>
     </message>
     <message>
         <source>Writes continue. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4.</source>
-        <translation>写入可以继续。算上自己，%1 能连上 %3 台服务器中的 %2 台，而过半需要 %4 台。</translation>
+        <translation>仍能写入。算上自己，%1 能连上 %3 台服务器中的 %2 台，而过半需要 %4 台。</translation>
     </message>
     <message>
         <source>Writes through %1 stop. Counting itself, %1 reaches %2 of the %3 servers. A quorum needs %4, even if some have crashed.</source>
-        <translation>无法再通过 %1 写入。算上自己，%1 只能连上 %3 台服务器中的 %2 台。即使有服务器崩溃，过半也需要 %4 台。</translation>
+        <translation>无法再通过 %1 写入。算上自己，%1 只能连上 %3 台中的 %2 台，而过半需要 %4 台（崩溃的也计入总数）。</translation>
     </message>
     <message>
         <source>Observers count toward a quorum.</source>
@@ -4974,23 +4974,23 @@
     </message>
     <message>
         <source>Are enough servers running? If so, compare their last zxids: first the epoch, then the counter.</source>
-        <translation>运行的服务器够吗？如果够，就比较它们最后的 zxid：先比 epoch，再比计数器。</translation>
+        <translation>运行的服务器过半了吗？如果过半，就比较各自最后的 zxid：先比 epoch，再比计数器。</translation>
     </message>
     <message>
         <source>%1 leads. Of the running servers, it has the newest last zxid, %2. The id would only break a tie.</source>
-        <translation>%1 成为 leader。在运行的服务器中，它最后的 zxid %2 最新。myid 只在平局时起作用。</translation>
+        <translation>%1 当选。已启动的服务器里，%1 的 zxid 最大（%2）。zxid 相同时才比 myid。</translation>
     </message>
     <message>
         <source>%1 leads, with %2. %3&apos;s log is no shorter, but it ends at %4, and the epoch counts first.</source>
-        <translation>%1 凭 %2 成为 leader。%3 的日志并不短，但止于 %4，而先比较的是 epoch。</translation>
+        <translation>%1 当选，它的 zxid 是 %2。选票先比 epoch，%3 的日志虽然不短，却只到 %4。</translation>
     </message>
     <message>
         <source>%1 leads. Of the running servers, %2 have the newest last zxid, %3. The largest id breaks the tie.</source>
-        <translation>%1 成为 leader。在运行的服务器中，%2 最后的 zxid %3 最新，平局由更大的 myid 决定。</translation>
+        <translation>%1 当选。已启动的服务器里，%2 的 zxid 最大（都是 %3），再比 myid，大的胜出。</translation>
     </message>
     <message>
         <source>Nobody leads. A quorum needs %1 of the %2 servers, and we started only %3.</source>
-        <translation>没有 leader。过半需要 %2 台服务器中的 %1 台，而我们只启动了 %3 台。</translation>
+        <translation>选不出 leader。%2 台服务器中过半需要 %1 台，而现在只启动了 %3 台。</translation>
     </message>
     <message>
         <source>A server that is off can be elected.</source>
@@ -5002,7 +5002,7 @@
     </message>
     <message>
         <source>%1 votes for %2. The rounds, the epochs and the zxids are equal, so the larger id wins.</source>
-        <translation>%1 投给 %2。轮次、epoch 和 zxid 都相同，所以 myid 更大的获胜。</translation>
+        <translation>%1 投给 %2。轮次、epoch 和 zxid 都相同，所以 myid 更大的胜出。</translation>
     </message>
     <message>
         <source>A vote from an older round counts.</source>
@@ -5014,11 +5014,11 @@
     </message>
     <message>
         <source>Sort the five disks by speed, including the leader&apos;s. How many of them make a quorum?</source>
-        <translation>把五块磁盘按速度排序，leader 的也算。几块才过半？</translation>
+        <translation>把五块磁盘按快慢排序，leader 的也算在内。写完几块才过半？</translation>
     </message>
     <message>
         <source>%1&apos;s ACK is the third, after %2&apos;s and %3&apos;s, and 3 of 5 are a quorum. Even the leader counts only once its disk is done.</source>
-        <translation>%1 的 ACK 排在 %2 和 %3 之后，是第三个，5 台中的 3 台就已过半。leader 要等自己写完磁盘才算数。</translation>
+        <translation>%2、%3 先确认，%1 的 ACK 第三个到，5 台中的 3 台就过半了。leader 自己也要写完磁盘才算数。</translation>
     </message>
     <message>
         <source>Every server must acknowledge a write.</source>
@@ -5030,15 +5030,15 @@
     </message>
     <message>
         <source>%1 crashes. A little later, C1 writes. Which zxid does that write get?</source>
-        <translation>%1 崩溃。稍后 C1 写入一次。这次写入得到哪个 zxid？</translation>
+        <translation>%1 崩溃。稍后 C1 写入一次，这次写入的 zxid 是多少？</translation>
     </message>
     <message>
         <source>%1 crashes. Once there is a leader, C1 writes. Which zxid does that write get?</source>
-        <translation>%1 崩溃。有了 leader 之后，C1 写入一次。这次写入得到哪个 zxid？</translation>
+        <translation>%1 崩溃。等集群有了 leader，C1 写入一次，这次写入的 zxid 是多少？</translation>
     </message>
     <message>
         <source>%1 crashes, and so does the next leader. Once a third leader takes over, C1 writes. Which zxid does the write get?</source>
-        <translation>%1 崩溃。下一任 leader 上任后也崩溃了。第三任上任后，C1 写入一次。它得到哪个 zxid？</translation>
+        <translation>%1 崩溃，下一任 leader 上任后也崩溃了。第三任上任后，C1 写入一次，这次写入的 zxid 是多少？</translation>
     </message>
     <message>
         <source>How many new leaders are there before the write? What does each do to the two parts of a zxid?</source>
@@ -5046,15 +5046,15 @@
     </message>
     <message>
         <source>It gets %1. Only a follower crashed, so the epoch stays, and the counter goes up by one.</source>
-        <translation>它得到 %1。崩溃的只是 follower，所以 epoch 不变，计数器加一。</translation>
+        <translation>zxid 是 %1。崩溃的只是 follower，所以 epoch 不变，计数器加一。</translation>
     </message>
     <message>
         <source>It gets %1. The new leader begins epoch %2, and the counter starts again at 1.</source>
-        <translation>它得到 %1。新 leader 开启 epoch %2，计数器重新从 1 开始。</translation>
+        <translation>zxid 是 %1。新 leader 开启 epoch %2，计数器重新从 1 开始。</translation>
     </message>
     <message>
         <source>It gets %1. Each new leader begins an epoch, even one that never writes, and the counter starts again at 1.</source>
-        <translation>它得到 %1。每任新 leader 都开启一个 epoch，哪怕它没有写入过；计数器重新从 1 开始。</translation>
+        <translation>zxid 是 %1。每任新 leader 都会开启新的 epoch，哪怕任内没有写入；计数器重新从 1 开始。</translation>
     </message>
     <message>
         <source>Every crash begins a new epoch.</source>
@@ -5066,7 +5066,7 @@
     </message>
     <message>
         <source>C1 writes once more. How will ZooKeeper print the zxid of that write, in hexadecimal?</source>
-        <translation>C1 再写入一次。ZooKeeper 会把这次写入的 zxid 显示成哪个十六进制数？</translation>
+        <translation>C1 再写入一次。在 ZooKeeper 的输出中，这次写入的 zxid 用十六进制怎么表示？</translation>
     </message>
     <message>
         <source>The counter takes the last eight digits. In hexadecimal, 10 is a, 15 is f, and 16 is 10.</source>
@@ -5074,7 +5074,7 @@
     </message>
     <message>
         <source>%1 is printed as %2: the epoch, %3, and then the counter, %4, as eight hexadecimal digits.</source>
-        <translation>%1 显示为 %2：先是 epoch %3，然后是写成八位十六进制数字的计数器 %4。</translation>
+        <translation>%1 显示为 %2：前面是 epoch %3，后八位十六进制数是计数器 %4。</translation>
     </message>
     <message>
         <source>The counter is printed in decimal.</source>
@@ -5082,7 +5082,7 @@
     </message>
     <message>
         <source>The counter takes only the digits that it needs.</source>
-        <translation>计数器只占它需要的位数。</translation>
+        <translation>计数器不补零，有几位就写几位。</translation>
     </message>
     <message>
         <source>The counter comes before the epoch.</source>
@@ -5094,11 +5094,11 @@
     </message>
     <message>
         <source>%1 is the last write that is kept. %2 has the newest log that is left, so it leads, and commits that whole log.</source>
-        <translation>%1 是被保留的最后一个写入。剩下的日志中 %2 的最新，所以它成为 leader，并提交自己的整个日志。</translation>
+        <translation>保留到 %1。剩下的服务器里 %2 的日志最新，所以 %2 当选，并提交自己的整个日志。</translation>
     </message>
     <message>
         <source>%1&apos;s log is empty, so the leader has no write to continue from, and SNAP sends the whole tree.</source>
-        <translation>%1 的日志是空的，leader 没有可以接续的写入，所以用 SNAP 发送整棵树。</translation>
+        <translation>%1 的日志是空的，无法增量补发，所以 leader 用 SNAP 发送整棵树。</translation>
     </message>
     <message>
         <source>SNAP is only for servers that are far behind.</source>
@@ -5106,23 +5106,23 @@
     </message>
     <message>
         <source>A few missing writes are enough for a SNAP.</source>
-        <translation>缺几个写入就得用 SNAP。</translation>
+        <translation>只缺几次写入也要用 SNAP。</translation>
     </message>
     <message>
         <source>The price has changed twice. Right now, C2 reads /price from %1. What does it get?</source>
-        <translation>价格已经改了两次。就在此刻，C2 从 %1 读取 /price。它会得到什么？</translation>
+        <translation>价格已经改了两次。这时 C2 从 %1 读取 /price，会读到多少？</translation>
     </message>
     <message>
         <source>The price has changed twice. Right now, C2 sends %1 a sync, and then reads /price. What does it get?</source>
-        <translation>价格已经改了两次。就在此刻，C2 向 %1 发送 sync，然后读取 /price。它会得到什么？</translation>
+        <translation>价格已经改了两次。这时 C2 先向 %1 发送 sync，再读取 /price，会读到多少？</translation>
     </message>
     <message>
         <source>The price has changed twice. Right now, C3 sends %1 a sync, and C2 reads /price there. What does C2 get?</source>
-        <translation>价格已经改了两次。就在此刻，C3 向 %1 发送 sync，C2 也在那里读取 /price。C2 会得到什么？</translation>
+        <translation>价格已经改了两次。这时 C3 向 %1 发送 sync，同时 C2 从 %1 读取 /price。C2 会读到多少？</translation>
     </message>
     <message>
         <source>Which server replies, and what is in its tree? Does anything make this read wait?</source>
-        <translation>由哪台服务器应答？它的树里是什么？有什么会让这次读取等待吗？</translation>
+        <translation>由哪台服务器应答？它本地的价格是多少？这次读取需要等待吗？</translation>
     </message>
     <message>
         <source>A price of %1</source>
@@ -5130,19 +5130,19 @@
     </message>
     <message>
         <source>C2 gets %1. %2 replies from its own tree, without asking the leader, so the read is stale.</source>
-        <translation>C2 得到 %1。%2 用自己的树应答，不询问 leader，所以读到的是旧值。</translation>
+        <translation>C2 读到 %1。%2 直接返回本地数据，不询问 leader，所以读到的是旧值。</translation>
     </message>
     <message>
         <source>C2 gets %1. %2 replies from its own tree, which happens to have the latest write.</source>
-        <translation>C2 得到 %1。%2 用自己的树应答，而它恰好已有最新的写入。</translation>
+        <translation>C2 读到 %1。%2 直接返回本地数据，而本地恰好已是最新的。</translation>
     </message>
     <message>
         <source>C2 gets %1. Its read waits for its own sync, which returns once %2 has caught up with the leader.</source>
-        <translation>C2 得到 %1。它的读取要等自己的 sync，而 sync 要等 %2 追上 leader 才返回。</translation>
+        <translation>C2 读到 %1。读请求要等 C2 自己的 sync，而 sync 要等 %2 追上 leader 才返回。</translation>
     </message>
     <message>
         <source>C2 gets %1. A sync holds back only its own client, so %2 replies to C2 at once, from its own tree.</source>
-        <translation>C2 得到 %1。sync 只让发送它的客户端等待，所以 %2 立即用自己的树应答 C2。</translation>
+        <translation>C2 读到 %1。sync 只对发送它的客户端有效，所以 %2 直接把本地数据返回给 C2。</translation>
     </message>
     <message>
         <source>One sync makes reads fresh for every client.</source>
@@ -5158,7 +5158,7 @@
     </message>
     <message>
         <source>C1 sets /a, and C2 watches or reads it: %1. How many times is C2 notified?</source>
-        <translation>C1 修改 /a，C2 监听或读取它，顺序是：%1。C2 会收到几次通知？</translation>
+        <translation>C1 只修改 /a，C2 只监听或读取 /a。各操作依次为：%1。C2 会收到几次通知？</translation>
     </message>
     <message>
         <source>set</source>
@@ -5186,15 +5186,15 @@
     </message>
     <message>
         <source>Notifications: %1. A watch fires once, at the next change, and a plain read sets none. Changes without a watch: %2.</source>
-        <translation>通知 %1 次。监听只在下一次修改时触发一次，普通的读取不设置监听。没有监听的修改有 %2 次。</translation>
+        <translation>通知 %1 次。监听只在下一次修改时触发一次，普通读取不会设置监听。有 %2 次修改发生时没有监听，所以没有通知。</translation>
     </message>
     <message>
         <source>%1 wakes up. It watches only the znode ahead of its own, and that was %2&apos;s.</source>
-        <translation>%1 被唤醒。它只监听排在自己前面的那个 znode，而那正是 %2 的。</translation>
+        <translation>%1 被唤醒。每个客户端只监听前一个节点，而 %1 前面正是 %2 的节点。</translation>
     </message>
     <message>
         <source>Nobody wakes up. %1&apos;s znode was the last in line, so no client was watching it.</source>
-        <translation>没有客户端被唤醒。%1 的 znode 排在最后，所以没有客户端监听它。</translation>
+        <translation>没有客户端被唤醒。%1 的节点排在最后，没有谁监听它。</translation>
     </message>
     <message>
         <source>%1 holds the lock. It looked at the line again, and its znode now has the lowest number.</source>
@@ -5206,11 +5206,11 @@
     </message>
     <message>
         <source>C1&apos;s session timeout is %1 s. C1 crashes, and stays down. Is its ephemeral /job still there %2 s later?</source>
-        <translation>C1 的会话超时时间是 %1 秒。C1 崩溃，并且不再启动。%2 秒后，它的临时节点 /job 还在吗？</translation>
+        <translation>C1 的会话超时时间是 %1 秒。C1 崩溃后不再启动。%2 秒后，它的临时节点 /job 是否还在？</translation>
     </message>
     <message>
         <source>C1&apos;s session timeout is %1 s. C1 closes its session. Is its ephemeral /job still there %2 s later?</source>
-        <translation>C1 的会话超时时间是 %1 秒。C1 关闭自己的会话。%2 秒后，它的临时节点 /job 还在吗？</translation>
+        <translation>C1 的会话超时时间是 %1 秒。C1 主动关闭会话。%2 秒后，它的临时节点 /job 是否还在？</translation>
     </message>
     <message>
         <source>How many servers does a quorum need? How many can that server reach?</source>
@@ -5218,11 +5218,11 @@
     </message>
     <message>
         <source>Writes continue. Counting itself, %1 reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don&apos;t count.</source>
-        <translation>写入可以继续。算上自己，%1 能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
+        <translation>仍能写入。参与投票的服务器共 %3 台，%1 算上自己能连上 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
     </message>
     <message>
         <source>Writes through %1 stop. Counting itself, it reaches %2 of the %3 servers that vote. A quorum needs %4, and observers don&apos;t count.</source>
-        <translation>无法再通过 %1 写入。算上自己，%1 只能连上 %3 台参与投票的服务器中的 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
+        <translation>无法再通过 %1 写入。参与投票的服务器共 %3 台，%1 算上自己只能连上 %2 台，而过半需要 %4 台。observer 不算在内。</translation>
     </message>
     <message>
         <source>Writes end for good when the leader is lost.</source>
@@ -5230,59 +5230,59 @@
     </message>
     <message>
         <source>We start all servers together. Pick the one that will lead.</source>
-        <translation>我们同时启动所有服务器。请选出将成为 leader 的那一台。</translation>
+        <translation>所有服务器同时启动，谁会成为 leader？</translation>
     </message>
     <message>
         <source>We start %1 together, and leave the rest off. Pick the server that will lead.</source>
-        <translation>我们同时启动 %1，其余的保持关机。请选出将成为 leader 的那一台。</translation>
+        <translation>%1 同时启动，其余的保持关机。谁会成为 leader？</translation>
     </message>
     <message>
         <source>%1 is in round %2, and votes for itself. %3&apos;s vote for itself, from round %4, arrives. Whom does %1 vote for right after that?</source>
-        <translation>%1 处于第 %2 轮，投给自己。这时收到 %3 在第 %4 轮投给自己的票。紧接着，%1 投给谁？</translation>
+        <translation>%1 在第 %2 轮，目前投给自己。这时 %1 收到 %3 的选票：第 %4 轮，投给 %3。处理完这张选票，%1 投给谁？</translation>
     </message>
     <message>
         <source>%1 votes for %2. Both votes are from one round, and epoch %3 is newer than epoch %4, whatever the ids are.</source>
-        <translation>%1 投给 %2。两张票属于同一轮，而 epoch %3 比 epoch %4 新，与 myid 无关。</translation>
+        <translation>%1 投给 %2。两张票属于同一轮，而 epoch %3 大于 epoch %4，不必再比 myid。</translation>
     </message>
     <message>
         <source>%1 votes for %2. The rounds and the epochs are equal, and zxid %3 is newer than zxid %4, whatever the ids are.</source>
-        <translation>%1 投给 %2。轮次和 epoch 都相同，而 zxid %3 比 zxid %4 新，与 myid 无关。</translation>
+        <translation>%1 投给 %2。轮次和 epoch 都相同，而 zxid %3 大于 %4，不必再比 myid。</translation>
     </message>
     <message>
         <source>The disks have different speeds. C1 creates /a. Pick the server whose ACK completes the quorum.</source>
-        <translation>每块磁盘的速度都不同。C1 创建 /a。哪台服务器的 ACK 一到就过半？请选出它。</translation>
+        <translation>各台服务器的磁盘快慢不同。C1 创建 /a，哪台服务器的 ACK 一到就过半？</translation>
     </message>
     <message>
         <source>%1 (the leader) and %2 crash, and nothing in flight arrives. Pick the last write that will be kept.</source>
-        <translation>leader %1 和 %2 崩溃，传输中的消息全部丢失。请选出会被保留的最后一个写入。</translation>
+        <translation>%1（leader）和 %2 同时崩溃，传输中的消息全部丢失。日志最终保留到哪一条？</translation>
     </message>
     <message>
         <source>The leader&apos;s log lacks %1&apos;s %2, and has no writes of a later epoch. So TRUNC cuts %1&apos;s log back to %3.</source>
-        <translation>leader 的日志里没有 %1 的 %2，也没有更晚 epoch 的写入，所以 TRUNC 把 %1 的日志截断到 %3。</translation>
+        <translation>%1 多出一条 %2，而 leader 还没有更晚 epoch 的写入，所以用 TRUNC 把 %1 的日志截断到 %3。</translation>
     </message>
     <message>
         <source>A server with extra writes always gets a TRUNC. Many books say so, but that changed in ZooKeeper 3.5.</source>
-        <translation>有多余写入的服务器总是收到 TRUNC。许多书上这么说，但从 ZooKeeper 3.5 起就变了。</translation>
+        <translation>服务器有多余的写入时，总是用 TRUNC。许多书上这么说，但从 ZooKeeper 3.5 起就不是了。</translation>
     </message>
     <message>
         <source>C1 knows all servers, and its session timeout is %1 s. Only its server, %3, crashes. Is its ephemeral /job there %2 s later?</source>
-        <translation>C1 知道所有服务器的地址，会话超时时间是 %1 秒。崩溃的只是它的服务器 %3。%2 秒后，它的临时节点 /job 还在吗？</translation>
+        <translation>C1 知道所有服务器的地址，会话超时时间是 %1 秒。现在只有它所连的 %3 崩溃。%2 秒后，C1 的临时节点 /job 是否还在？</translation>
     </message>
     <message>
         <source>%1 releases the lock. Pick the client that wakes up.</source>
-        <translation>%1 释放锁。请选出会被唤醒的客户端。</translation>
+        <translation>%1 释放锁，哪个客户端会被唤醒？</translation>
     </message>
     <message>
         <source>%1 crashes, and its session expires. Pick the client that wakes up.</source>
-        <translation>%1 崩溃，随后会话过期。请选出会被唤醒的客户端。</translation>
+        <translation>%1 崩溃，随后会话过期。哪个客户端会被唤醒？</translation>
     </message>
     <message>
         <source>A moment later, all is quiet again. Pick the client that holds the lock then.</source>
-        <translation>片刻之后，一切恢复平静。请选出那时持有锁的客户端。</translation>
+        <translation>等各客户端处理完毕，谁持有锁？</translation>
     </message>
     <message>
         <source>%1 still holds the lock, because its znode still has the lowest number. Only that number decides.</source>
-        <translation>%1 仍持有锁，因为它的 znode 编号仍然最小。只有编号说了算。</translation>
+        <translation>%1 仍持有锁，因为它的节点编号仍然最小。谁持有锁只看编号。</translation>
     </message>
     <message>
         <source>a question, a title or an answer can have up to %1 characters, so the rest is not shown</source>
@@ -5290,15 +5290,15 @@
     </message>
     <message>
         <source>We start %1, and leave the rest off. Pick the server that will lead.</source>
-        <translation>我们启动 %1，其余的保持关机。请选出将成为 leader 的那一台。</translation>
+        <translation>只启动 %1，其余的保持关机。谁会成为 leader？</translation>
     </message>
     <message>
         <source>%1 keeps its vote, and ignores one from round %3. But it tells the sender about round %2, where the better vote then wins.</source>
-        <translation>%1 不改票，并忽略第 %3 轮的票。但它会告诉对方现在是第 %2 轮，更好的那张票随后会在这一轮胜出。</translation>
+        <translation>%1 忽略第 %3 轮的选票，不改票。但 %1 会告诉对方现在已是第 %2 轮，更优的选票随后会在这一轮胜出。</translation>
     </message>
     <message>
         <source>Is it too far behind? Is its last entry in the leader&apos;s committed log? Does that have a later epoch?</source>
-        <translation>它是不是落后太多？它的最后一个条目在 leader 已提交的日志里吗？那份日志里有更晚的 epoch 吗？</translation>
+        <translation>这台服务器是否落后太多？它的最后一条日志，leader 提交过吗？leader 有没有更晚 epoch 的写入？</translation>
     </message>
 </context>
 <context>
@@ -5520,7 +5520,7 @@
     </message>
     <message>
         <source>leader established</source>
-        <translation>leader 正式就任</translation>
+        <translation>leader 正式上任</translation>
     </message>
     <message>
         <source>serving clients</source>
@@ -5791,15 +5791,15 @@
     </message>
     <message>
         <source>Five writes on every server</source>
-        <translation>每台服务器都有五个写操作</translation>
+        <translation>每台服务器都有五个事务</translation>
     </message>
     <message>
         <source>One server is two writes behind</source>
-        <translation>一台服务器落后两个写操作</translation>
+        <translation>一台服务器落后两个事务</translation>
     </message>
     <message>
         <source>One server is one write ahead</source>
-        <translation>一台服务器领先一个写操作</translation>
+        <translation>一台服务器领先一个事务</translation>
     </message>
     <message>
         <source>Five empty servers start one after another</source>
@@ -5807,7 +5807,7 @@
     </message>
     <message>
         <source>Click Next to start them in turn. S3 completes a quorum and leads, so S4 and S5 just follow it.</source>
-        <translation>单击“下一步”，它们会依次启动。S3 启动后过半并成为 leader，S4 和 S5 只是加入。</translation>
+        <translation>单击“下一步”，它们会依次启动。S3 启动后过半并成为 leader，S4 和 S5 只能跟随。</translation>
     </message>
     <message>
         <source>Zxids 9, 9, 9, 8, 8, with S2 as leader</source>
@@ -5827,11 +5827,11 @@
     </message>
     <message>
         <source>The leader has one write that no follower has</source>
-        <translation>leader 有一个写操作还没有任何 follower 收到</translation>
+        <translation>leader 有一个事务还没有任何 follower 收到</translation>
     </message>
     <message>
         <source>Crash S3, and restart it after the election. Write 2 is kept, and write 3 is discarded.</source>
-        <translation>让 S3 崩溃，等选举结束后再重启它。写操作 2 会保留，写操作 3 会被丢弃。</translation>
+        <translation>让 S3 崩溃，等选举结束后再重启它。第 2 个事务会保留，第 3 个会被丢弃。</translation>
     </message>
     <message>
         <source>A follower returns with 5.3, and the leader has 5.5</source>
@@ -5843,7 +5843,7 @@
     </message>
     <message>
         <source>The old leader returns with a write that was never committed</source>
-        <translation>旧 leader 带着从未提交的写操作回来</translation>
+        <translation>旧 leader 带着从未提交的事务回来</translation>
     </message>
     <message>
         <source>Click Next to start S1. It gets a SNAP. Many books describe ZooKeeper 3.4, which sent TRUNC and then the missing writes.</source>
@@ -6010,15 +6010,15 @@
     </message>
     <message>
         <source>%1 read %2 from %3: “%4”.</source>
-        <translation>%1 在 %3 上读到 %2：“%4”。</translation>
+        <translation>%1 从 %3 读取 %2，读到“%4”。</translation>
     </message>
     <message>
         <source>%1 asked %3 for the children of %2 and got an empty list.</source>
-        <translation>%1 在 %3 上列出了 %2：没有子节点。</translation>
+        <translation>%1 从 %3 读取 %2 的子节点，结果为空。</translation>
     </message>
     <message>
         <source>%1 asked %3 for the children of %2 and got this list: %4.</source>
-        <translation>%1 在 %3 上列出了 %2：%4。</translation>
+        <translation>%1 从 %3 读取 %2 的子节点：%4。</translation>
     </message>
     <message>
         <source>%1 (%2 times)</source>
@@ -6030,7 +6030,7 @@
     </message>
     <message>
         <source>Events before this image (%1)</source>
-        <translation>这幅图之前（%1）</translation>
+        <translation>此图之前的事件（%1）</translation>
     </message>
     <message>
         <source>%1 got the reply to %5: [%4].</source>
@@ -6054,7 +6054,7 @@
     </message>
     <message>
         <source>%1 committed write %2: %3.</source>
-        <translation>%1 提交了写入 %2：%3。</translation>
+        <translation>%1 提交了事务 %2：%3。</translation>
     </message>
     <message>
         <source>%1 proposed write %2: %3.</source>
@@ -6106,15 +6106,15 @@
     </message>
     <message>
         <source>%1 read %2 from %3: no data.</source>
-        <translation>%1 从 %3 读取了 %2：没有数据。</translation>
+        <translation>%1 从 %3 读取 %2，数据为空。</translation>
     </message>
     <message>
         <source>That was stale, because %1 lacked the committed write %2.</source>
-        <translation>读到的是旧值，因为 %1 当时缺少已提交的写入 %2。</translation>
+        <translation>这是旧值，因为 %1 当时还没有应用已提交的事务 %2。</translation>
     </message>
     <message>
         <source>That was up to date when %1 replied.</source>
-        <translation>%1 应答时，这就是最新的结果。</translation>
+        <translation>这是 %1 应答时的最新数据。</translation>
     </message>
     <message>
         <source>The read had waited %1 behind %2&apos;s own %3 request.</source>
@@ -6322,7 +6322,7 @@
     </message>
     <message>
         <source>A client&apos;s request to be told the next time a znode changes.</source>
-        <translation>客户端请服务器在某个 znode 下次变化时通知它。</translation>
+        <translation>客户端向服务器注册的请求：某个 znode 一有变化就通知它一次。</translation>
     </message>
     <message>
         <source>session</source>
@@ -6570,7 +6570,7 @@
     </message>
     <message>
         <source>How a leader makes a joining server&apos;s history match its own.</source>
-        <translation>leader 让加入的服务器与自己的历史一致的过程。</translation>
+        <translation>leader 让新加入的服务器与自己的数据保持一致的过程。</translation>
     </message>
     <message>
         <source>DIFF</source>
@@ -6981,7 +6981,7 @@
     </message>
     <message>
         <source>“The largest zxid wins, then the largest id.” That leaves out the epoch, which is compared first.</source>
-        <translation>“zxid 最大的获胜，相同再比 id。”这漏掉了最先比较的 epoch。</translation>
+        <translation>“zxid 最大的获胜，相同再比 myid。”这漏掉了最先比较的 epoch。</translation>
     </message>
     <message>
         <source>How long is ZooKeeper unavailable when its leader fails?</source>
@@ -7009,7 +7009,7 @@
     </message>
     <message>
         <source>The third one, if all disks are empty and the servers start in id order. It completes the quorum and has the largest id so far. The last two find an existing leader and follow it.</source>
-        <translation>如果磁盘都是空的，并按 id 顺序启动，那就是第三台：它凑够了过半，而且此时 id 最大。后两台发现已有 leader，就直接跟随。</translation>
+        <translation>如果磁盘都是空的，并按 myid 顺序启动，那就是第三台：它凑够了过半，而且此时 myid 最大。后两台发现已有 leader，就直接跟随。</translation>
     </message>
     <message>
         <source>Is the epoch in a vote the same as the logical clock?</source>
@@ -7133,7 +7133,7 @@
     </message>
     <message>
         <source>Not within the same session. If a server hasn&apos;t caught up to what the client has seen, it refuses the connection, and the client tries the next server.</source>
-        <translation>在同一个会话里不会。服务器已应用的比客户端见过的少，就会拒绝它，客户端再去试下一台。</translation>
+        <translation>在同一个会话里不会。服务器的数据比客户端见过的旧，就会拒绝连接，客户端再去试下一台。</translation>
     </message>
     <message>
         <source>Does an ephemeral znode vanish as soon as its client is gone?</source>
@@ -7249,7 +7249,7 @@
     </message>
     <message>
         <source>“No, never.” On the servers, there is only one holder. But two clients can both believe they hold the lock and act on it.</source>
-        <translation>“绝不可能。”对 znode 来说是这样，但客户端怎么想、怎么做是另一回事。</translation>
+        <translation>“绝不可能。”在服务器看来，持有者确实只有一个。但两个客户端可能都以为自己持有锁，并照此行事。</translation>
     </message>
     <message>
         <source>If a client is elected master and then loses its connection, is it still the master?</source>
@@ -7265,7 +7265,7 @@
     </message>
     <message>
         <source>Fewer than half of all voters: one of three, one of four, or two of five. If more fail, the remaining servers won&apos;t even serve reads, unless read-only mode is on.</source>
-        <translation>少于投票服务器的一半：三台坏一台，四台坏一台，五台坏两台。再多，剩下的就不再提供服务，连读也不行，除非开启了只读模式。</translation>
+        <translation>停机的必须少于投票服务器的一半：三台可以坏一台，四台可以坏一台，五台可以坏两台。再多，剩下的就不再提供服务，连读也不行，除非开启了只读模式。</translation>
     </message>
     <message>
         <source>Why should the number of servers be odd?</source>
@@ -7285,7 +7285,7 @@
     </message>
     <message>
         <source>“Put a majority in each one.” Two majorities always share a server, and that server can&apos;t be in two places.</source>
-        <translation>“每个机房都放过半的服务器。”两批过半必有一台重合，而它只能在一个地方。</translation>
+        <translation>“每个机房都放过半的服务器。”两组过半服务器必有一台重合，而它只能在一个地方。</translation>
     </message>
     <message>
         <source>Do more servers make ZooKeeper faster?</source>
@@ -7313,11 +7313,11 @@
     </message>
     <message>
         <source>Not if the servers with fast disks can form a quorum. Writes slow down only when the quorum has to include a slow disk.</source>
-        <translation>只要过半的磁盘是快的，就不会。只有凑够过半非得用上慢磁盘时，每次写入才都要等。</translation>
+        <translation>只要磁盘快的服务器已经过半，就不会。只有不算慢磁盘就凑不够过半时，写入才会变慢。</translation>
     </message>
     <message>
         <source>“Yes, so raise the timeouts.” The leader commits with the fastest quorum and doesn&apos;t wait for the rest.</source>
-        <translation>“会，所以要调大超时。”leader 等到最快的过半服务器就提交，不等其余的。</translation>
+        <translation>“会，所以要调大超时。”leader 收到过半 ACK 就提交，不等其余的。</translation>
     </message>
     <message>
         <source>Is ZooKeeper CP or AP?</source>
@@ -7341,7 +7341,7 @@
     </message>
     <message>
         <source>“Because each election stops ZooKeeper for minutes.” Elections are short. Long outages happen on the minority side of a partition.</source>
-        <translation>“因为每次选举都让 ZooKeeper 停几分钟。”选举很短。真正持久的是网络分区，受影响的是少数的一方。</translation>
+        <translation>“因为每次选举都让 ZooKeeper 停几分钟。”选举很短。长时间不可用，发生在网络分区的少数派一侧。</translation>
     </message>
     <message>
         <source>If ZooKeeper is completely down, can services still call each other?</source>
@@ -7365,7 +7365,7 @@
     </message>
     <message>
         <source>No. Each server replies from its own tree, which may be behind. You are only guaranteed to see what you have already written or read in the same session.</source>
-        <translation>不一定。每台服务器都用自己的数据树应答，而它可能落后。能确定的只有自己在同一个会话里写入或看到过的内容。</translation>
+        <translation>不一定。每台服务器都直接返回本地数据，而本地数据可能落后。只能保证读到自己在同一个会话里写过或读过的内容。</translation>
     </message>
     <message>
         <source>Yes, a change in that gap triggers no notification. So read again when you set the new watch: you may miss intermediate changes, but never the latest state.</source>
@@ -7441,7 +7441,7 @@
     </message>
     <message>
         <source>ZAB (ZooKeeper Atomic Broadcast) keeps all servers in sync. During recovery, they elect a leader, agree on a new epoch, and adopt the leader&apos;s history. During broadcast, the leader proposes each write and commits it once a quorum has it.</source>
-        <translation>ZAB 是 ZooKeeper 的原子广播协议，用来让各服务器的数据保持一致。崩溃恢复时，先选出 leader，再确定新的 epoch 并同步 leader 的历史。消息广播时，leader 为每次写入发出提议，过半确认后提交。</translation>
+        <translation>ZAB 是 ZooKeeper 的原子广播协议，用来让各服务器的数据保持一致。崩溃恢复时，先选出 leader，再确定新的 epoch，然后各台与 leader 同步数据。消息广播时，leader 为每次写入发出提议，过半确认后提交。</translation>
     </message>
     <message>
         <source>How does ZAB differ from Raft?</source>
@@ -7653,7 +7653,7 @@
     </message>
     <message>
         <source>The servers add the next number to each name, so no two clients get the same place.</source>
-        <translation>服务器给每个名字加上下一个编号，所以不会有两个客户端排在同一个位置。</translation>
+        <translation>服务器会在节点名后追加递增的编号，所以不会有两个客户端排在同一位。</translation>
     </message>
     <message>
         <source>The client with the lowest sequence number holds the lock.</source>
@@ -7733,7 +7733,7 @@
     </message>
     <message>
         <source>A server that still has it must adopt the new leader&apos;s history before it serves clients.</source>
-        <translation>还留着这次写入的服务器，必须先采用新 leader 的历史，才能为客户端提供服务。</translation>
+        <translation>还留着这次写入的服务器，必须先与新 leader 同步，才能对外服务。</translation>
     </message>
     <message>
         <source>ZabLab writes the two parts with a dot between them. So 1.5 is the fifth transaction of epoch 1.</source>
@@ -7741,7 +7741,7 @@
     </message>
     <message>
         <source>It loses only while it is behind. With a history as new as anybody&apos;s, it is a candidate like any other, and can win again.</source>
-        <translation>它只在落后时才会输。只要历史不比别人旧，它就是普通的候选者，完全可能再次当选。</translation>
+        <translation>旧 leader 只在数据落后时才会输。只要数据不比别人旧，它就是普通的候选者，完全可能再次当选。</translation>
     </message>
     <message>
         <source>A new leader removes the writes that were not committed.</source>
@@ -7765,7 +7765,7 @@
     </message>
     <message>
         <source>But it only breaks a tie between equal histories, and it never unseats a leader.</source>
-        <translation>但它只在历史相同时决定胜负，也不会让现任 leader 让位。</translation>
+        <translation>但只有数据一样新时才比 myid，myid 再大也不会让现任 leader 让位。</translation>
     </message>
     <message>
         <source>In an election, a larger zxid is an advantage, because it means newer data.</source>
@@ -7801,7 +7801,7 @@
     </message>
     <message>
         <source>The rules are the same. But now the servers have histories, so epochs and zxids can decide.</source>
-        <translation>规则完全一样。只是这时各台服务器已经有了历史，epoch 和 zxid 可能决定胜负。</translation>
+        <translation>规则完全一样。只是这时各服务器已经有了数据，epoch 和 zxid 可能决定胜负。</translation>
     </message>
     <message>
         <source>The client&apos;s card shows the three stages for each of its watches.</source>
@@ -7873,7 +7873,7 @@
     </message>
     <message>
         <source>A newer zxid wins over a larger myid. Only the epoch counts for more.</source>
-        <translation>较新的 zxid 胜过较大的 myid。只有 epoch 比它更优先。</translation>
+        <translation>zxid 的优先级高于 myid，仅次于 epoch。</translation>
     </message>
     <message>
         <source>For service discovery, availability matters more than consistency, so AP is better than CP.</source>
@@ -7893,7 +7893,7 @@
     </message>
     <message>
         <source>Observers become OBSERVING instead. Nobody serves clients until a quorum has accepted the new epoch and copied the leader&apos;s history.</source>
-        <translation>observer 则进入 OBSERVING 状态。要等过半服务器接受新的 epoch 并复制了 leader 的历史，集群才开始为客户端提供服务。</translation>
+        <translation>observer 则进入 OBSERVING 状态。要等过半服务器接受新的 epoch 并与 leader 完成同步，集群才开始为客户端提供服务。</translation>
     </message>
     <message>
         <source>With each new leader, the epoch goes up by 1, and the counter is reset to 0.</source>
@@ -8309,7 +8309,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 started synchronizing %2 using %3.</source>
-        <translation>%1 开始用 %3 同步 %2。</translation>
+        <translation>%1 开始用 %3 向 %2 同步数据。</translation>
     </message>
     <message>
         <source>%1 became the leader of epoch %2.</source>
@@ -8325,7 +8325,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 committed write %2.</source>
-        <translation>%1 提交了写入 %2。</translation>
+        <translation>%1 提交了事务 %2。</translation>
     </message>
     <message>
         <source>%1 connected to %2.</source>
@@ -8357,7 +8357,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 did not hear from %2 within the session timeout, so it expired the session. The session&apos;s ephemeral znodes will be deleted.</source>
-        <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
+        <translation>%1 在整个超时时间内都没收到 %2 的消息，于是判定会话过期，该会话的临时节点将被删除。</translation>
     </message>
     <message>
         <source>ZooKeeper sent %1 this list: %2.</source>
@@ -8377,7 +8377,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
-        <translation>%1 没有及时收到 %2 的消息，于是决定让会话过期。</translation>
+        <translation>%1 没有及时收到 %2 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>%1 sent %2 a notification: %3.</source>
@@ -8393,7 +8393,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 got CONNECTIONLOSS instead of a reply to %2.</source>
-        <translation>%1 的 %2 没有得到应答，只得到 CONNECTIONLOSS。</translation>
+        <translation>%1 的 %2 没有收到应答，以 CONNECTIONLOSS 结束。</translation>
     </message>
     <message>
         <source>%1&apos;s multiRead returned, but reading %2 failed with %3.</source>
@@ -8433,11 +8433,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 applied the end of %2&apos;s session.</source>
-        <translation>%1 应用了结束 %2 会话的写入。</translation>
+        <translation>%1 应用了关闭 %2 会话的事务。</translation>
     </message>
     <message>
         <source>%1 applied write %2.</source>
-        <translation>%1 应用了写入 %2。</translation>
+        <translation>%1 应用了事务 %2。</translation>
     </message>
     <message>
         <source>%1 lost its connection to %2.</source>
@@ -8453,7 +8453,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s watcher returned.</source>
-        <translation>%1 的 Watcher 返回了。</translation>
+        <translation>%1 的 Watcher 执行完毕。</translation>
     </message>
     <message>
         <source>%1 says that it holds %2.</source>
@@ -8473,11 +8473,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 applied the end of %2&apos;s old session.</source>
-        <translation>%1 应用了 %2 旧会话的结束。</translation>
+        <translation>%1 应用了关闭 %2 旧会话的事务。</translation>
     </message>
     <message>
         <source>%1 had heard nothing in %2&apos;s old session, so it decided to expire that.</source>
-        <translation>%1 一直没有收到 %2 旧会话的消息，于是决定让它过期。</translation>
+        <translation>%1 一直没收到 %2 旧会话的消息，于是判定该会话过期。</translation>
     </message>
     <message>
         <source>%1 got no instance from %2, so it called nobody.</source>
@@ -8489,7 +8489,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 decided to expire a session that %2 had asked for, but never learned of.</source>
-        <translation>%1 决定让一个会话过期：%2 请求过这个会话，却从未得知它已建立。</translation>
+        <translation>%1 判定一个会话过期：这个会话是 %2 申请的，但 %2 一直不知道它已建立。</translation>
     </message>
 </context>
 <context>
@@ -9107,7 +9107,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The data directories have no transaction %1 in their history. The last one is %2.</source>
-        <translation>数据目录的历史中没有事务 %1。最后一个事务是 %2。</translation>
+        <translation>数据目录中没有事务 %1。最后一个事务是 %2。</translation>
     </message>
     <message>
         <source>The data directories lack a snapshot or transactions that the tree at %1 needs.</source>
@@ -11081,7 +11081,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was given a transaction that does not follow its last one, so its history has a gap.</source>
-        <translation>%1 收到的事务与它的上一个事务不连续，所以它的历史出现了缺口。</translation>
+        <translation>%1 收到的事务与上一个事务不连续，所以日志出现了缺口。</translation>
     </message>
     <message>
         <source>Compare the last zxids of all servers, and back up the data directories. If the others have a leader, let this server get its data from that leader again.</source>
@@ -11180,7 +11180,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 has seen the new transaction and now tries to connect to S1, which doesn&apos;t have it. S1 closes the connection without replying.</source>
-        <translation>C1 见过新事务，转而连接没有这个事务的 S1。S1 不作应答，直接关闭连接。</translation>
+        <translation>C1 见过较新的事务，现在改连还没有这个事务的 S1。S1 不作应答，直接关闭连接。</translation>
     </message>
     <message>
         <source>After the network heals, S1 catches up and accepts the client.</source>
@@ -11204,23 +11204,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three servers would have survived a 2 | 1 split. The fourth server made things worse.</source>
-        <translation>如果是三台，分成 2 | 1 还能继续工作。第四台反而更糟。</translation>
+        <translation>如果只有三台，分成 2 | 1 还能继续工作。多了第四台反而更糟。</translation>
     </message>
     <message>
         <source>While S1 is down, 800 writes are committed. The leader keeps the last 500 in memory.</source>
-        <translation>S1 停机期间提交了 800 次写入。leader 的内存只记得最近 500 次。</translation>
+        <translation>S1 停机期间提交了 800 次写入，而 leader 的内存里只保留最近 500 次。</translation>
     </message>
     <message>
         <source>S3 freezes, as a process does during a long pause. Its followers wait until syncLimit expires and then look for a new leader.</source>
-        <translation>S3 冻结，就像进程长时间停顿。它的 follower 等满 syncLimit，然后寻找新的 leader。</translation>
+        <translation>S3 被冻结，就像进程长时间停顿。follower 等满 syncLimit 后，开始重新选举。</translation>
     </message>
     <message>
         <source>Here, a quorum requires a majority of the groups, and a majority of the servers in each of those groups.</source>
-        <translation>过半的意思是：在过半的组里，每组都过半。</translation>
+        <translation>分组后，“过半”是指：过半的组里，组内各自过半。</translation>
     </message>
     <message>
         <source>All of group 3 goes down, along with one server in each of the other groups. Only four of the nine servers are left, but two of the three groups still have a majority.</source>
-        <translation>第 3 组整组离开，另外两组各离开一台。九台还剩四台：三组中有两组，每组三台中有两台。</translation>
+        <translation>第 3 组全部停机，另外两组各停一台。九台只剩四台，但仍有两个组在组内过半。</translation>
     </message>
     <message>
         <source>Group 1 loses another server, so only one group still has a majority. Four servers were enough for a quorum, but these three are not.</source>
@@ -11228,23 +11228,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The higher epoch wins over the newer zxid</source>
-        <translation>epoch 高的胜过 zxid 新的</translation>
+        <translation>先比 epoch，再比 zxid</translation>
     </message>
     <message>
         <source>S2 has the longest log, which ends at 1.9, but S1 and S3 took part in epoch 2. S2&apos;s extra transactions were never committed.</source>
-        <translation>S2 的事务日志最长，到 1.9，但 S1 和 S3 参加过 epoch 2。S2 多出来的从未提交。</translation>
+        <translation>S2 的事务日志最长，到 1.9，但 S1 和 S3 进入过 epoch 2。S2 多出来的事务从未提交。</translation>
     </message>
     <message>
         <source>S5 starts. It is only in round 1, so the others ignore its vote and reply with their own. S5 jumps to their round and discards the votes it has collected.</source>
-        <translation>S5 启动，它的首轮是第 1 轮（逻辑时钟为 1）：别的服务器不计它的票，而是把自己的选票告诉它。S5 跳到它们的轮次，忘掉已收到的选票。</translation>
+        <translation>S5 启动，从第 1 轮开始（逻辑时钟为 1）。其他服务器不计这张选票，而是把自己的选票发回去。S5 于是跳到当前轮次，清空票箱。</translation>
     </message>
     <message>
         <source>S1 and S2 took part in epoch 1, but S5 has never been part of any epoch. The higher epoch wins, so S5 becomes a follower.</source>
-        <translation>S1 和 S2 参加过 epoch 1，S5 没有参加过任何 epoch：epoch 高的胜出，S5 成为 follower。</translation>
+        <translation>S1 和 S2 进入过 epoch 1，S5 的 epoch 还是 0。epoch 大的胜出，S5 成为 follower。</translation>
     </message>
     <message>
         <source>A lossy network: packets arrive late, but in order</source>
-        <translation>糟糕的网络：慢，但次序不乱</translation>
+        <translation>网络很差：虽然慢，顺序却不乱</translation>
     </message>
     <message>
         <source>One in twenty packets is lost, and delays vary. TCP retransmits the lost packets, so they arrive late but in order.</source>
@@ -11252,23 +11252,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The newer zxid wins over the larger id</source>
-        <translation>zxid 新的胜出，不是 id 最大的</translation>
+        <translation>zxid 大的胜出，而不是 myid 大的</translation>
     </message>
     <message>
         <source>S3 has the largest id, but its log ends at 1.3. The logs on S1 and S2 go up to 1.5.</source>
-        <translation>S3 的 id 最大，但它的事务日志到 1.3 为止。S1 和 S2 有 1.5。</translation>
+        <translation>S3 的 myid 最大，但它的事务日志到 1.3 为止。S1 和 S2 有 1.5。</translation>
     </message>
     <message>
         <source>S3 becomes a follower of S2 and receives the missing transactions in a DIFF.</source>
-        <translation>S3 跟随 S2，用 DIFF 收到自己缺少的事务。</translation>
+        <translation>S3 跟随 S2，通过 DIFF 补齐了缺少的事务。</translation>
     </message>
     <message>
         <source>An observer learns what the voters decide</source>
-        <translation>observer 得知投票者的决定</translation>
+        <translation>observer 只接收投票的结果</translation>
     </message>
     <message>
         <source>S4 has the largest id, but as an observer it can&apos;t vote or be elected. A quorum is two of the three voters.</source>
-        <translation>S4 的 id 最大，但它不投票，也不能当选。过半是三台中的两台。</translation>
+        <translation>S4 的 myid 最大，但它不投票，也不能当选。过半是三台中的两台。</translation>
     </message>
     <message>
         <source>A client of the observer sends a write. The observer forwards it to the leader and is informed when it commits.</source>
@@ -11276,7 +11276,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With S1 and S2 down, there is no quorum, because the observer doesn&apos;t count.</source>
-        <translation>S1 和 S2 都不在了，就不过半，不管 observer 说什么。</translation>
+        <translation>S1 和 S2 都停机了，投票者未过半，observer 还在也没有用。</translation>
     </message>
     <message>
         <source>TRUNC does not cross epochs: the old leader gets a SNAP</source>
@@ -11288,11 +11288,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 loses power before its latest proposal reaches any other server.</source>
-        <translation>S3 的下一个提议只有它自己有，这时它断电了。</translation>
+        <translation>S3 又发出一个提议，其他服务器还没收到，S3 就断电了。</translation>
     </message>
     <message>
         <source>Nothing from S1 reaches the other servers anymore, not even TCP acknowledgments. Traffic in the other direction soon stalls too, and both sides close the connection.</source>
-        <translation>S1 发出的一切都到不了别处，连“数据包已收到”的确认也到不了。于是对方的数据包片刻之后也停了，两边都放弃连接。</translation>
+        <translation>S1 发出的数据包都送不出去，连 TCP 的确认也不例外。所以片刻之后，反方向也发不动了，两边都放弃连接。</translation>
     </message>
     <message>
         <source>A 2 | 3 partition that heals</source>
@@ -11300,15 +11300,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S4 and S5 are cut off from the other three. S5 doesn&apos;t notice right away.</source>
-        <translation>S4 和 S5 与另外三台隔开。S5 不会马上察觉。</translation>
+        <translation>S4、S5 与另外三台之间发生网络分区。S5 不会马上察觉。</translation>
     </message>
     <message>
         <source>When syncLimit expires, S5 sees that it no longer has a quorum and steps down. The three servers on the other side elect a new leader.</source>
-        <translation>syncLimit 过后 S5 不再过半，于是退位。另外三台选出新的 leader。</translation>
+        <translation>syncLimit 到期后，S5 因失去过半支持而退位。另外三台选出新的 leader。</translation>
     </message>
     <message>
         <source>Writes continue on the majority side.</source>
-        <translation>较大的一边继续写入。</translation>
+        <translation>多数派一侧继续写入。</translation>
     </message>
     <message>
         <source>The network heals. The two servers that were cut off rejoin as followers and catch up.</source>
@@ -11316,7 +11316,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S4 and S5 are cut off from the other three. S5 still believes that it is the leader and accepts a write, but only two of the five servers log it.</source>
-        <translation>S4 和 S5 与另外三台隔开。S5 还以为自己是 leader，接受了一次写入：它到了五块磁盘中的两块。</translation>
+        <translation>S4、S5 与另外三台隔开。S5 还以为自己是 leader，接受了一次写入，但五台中只有两台落盘。</translation>
     </message>
     <message>
         <source>Both of those servers lose power. The other three form a majority and elect S3. They have every write that was committed.</source>
@@ -11324,7 +11324,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S5 is cut off from S1, S2, and S3, so its next proposal reaches only S4. Two servers out of five aren&apos;t enough to commit it.</source>
-        <translation>S5 与 S1、S2、S3 隔开。它的下一个提议只到了 S4：五台中的两台，没有提交。</translation>
+        <translation>S5 与 S1、S2、S3 隔开。S5 的下一个提议只有 S4 收到，五台中只有两台，无法提交。</translation>
     </message>
     <message>
         <source>Sequence numbers count every child ever created</source>
@@ -11336,7 +11336,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader closes the session only after it has heard nothing for the full timeout. Closing a session is a transaction, like any other write.</source>
-        <translation>leader 要等满整个超时时间都没有消息，才关闭会话，而且像别的修改一样用一个事务来关闭。</translation>
+        <translation>整个超时时间内都没有消息，leader 才会关闭会话；和其他修改一样，这也是一个事务。</translation>
     </message>
     <message>
         <source>While S1 is down, the other two servers commit three writes.</source>
@@ -11356,7 +11356,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The network splits into three groups of three servers. A quorum needs five of the nine, so the whole ensemble stops serving clients.</source>
-        <translation>三边各三台：哪边都不到九台的多数，即五台。一切工作停止。</translation>
+        <translation>三边各三台，哪边都凑不够五台，集群完全停止服务。</translation>
     </message>
     <message>
         <source>Two of the groups reconnect. Six servers out of nine are enough for a quorum.</source>
@@ -11368,15 +11368,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The link to S1 now has a 300 ms delay.</source>
-        <translation>通往 S1 的路变慢了：300 毫秒。</translation>
+        <translation>通往 S1 的链路变慢了，延迟 300 毫秒。</translation>
     </message>
     <message>
         <source>The write is committed, and C1 has its reply. C2 reads from S1, which hasn&apos;t seen the commit yet. C2 gets stale data, which ZooKeeper allows.</source>
-        <translation>C1 得到了应答：写入已提交。C2 去问 S1，而 S1 还没听说这次提交：应答是旧的，但也是正确的。</translation>
+        <translation>C1 收到应答，写入已提交。C2 从 S1 读取，而 S1 还不知道这次提交，所以返回旧值。这并不违反 ZooKeeper 的保证。</translation>
     </message>
     <message>
         <source>Starting all servers at once: the largest id wins</source>
-        <translation>同时启动：id 最大的胜出</translation>
+        <translation>同时启动：myid 最大的胜出</translation>
     </message>
     <message>
         <source>Starting servers one by one: the third completes the quorum</source>
@@ -11384,19 +11384,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 starts first. It votes for itself, but one vote out of five is not a majority, so it keeps looking for a leader.</source>
-        <translation>S1 独自启动。它投给自己，但五台中只有一票，不过半：它继续寻找。</translation>
+        <translation>S1 独自启动，投票给自己。五台中只有一票，未过半，所以仍处于 LOOKING。</translation>
     </message>
     <message>
         <source>Both logs are empty and S2 has the larger id, so S1 changes its vote to S2. Two votes out of five are still not a majority.</source>
-        <translation>S2 的 id 较大，历史同样是空的，于是 S1 改投 S2。五台中有两票：仍不过半。</translation>
+        <translation>两台都没有数据，而 S2 的 myid 较大，于是 S1 改投 S2。五台中有两票，仍未过半。</translation>
     </message>
     <message>
         <source>With S3, three of the five servers are running, which is enough for a quorum. They elect the one with the largest id.</source>
-        <translation>S3 是五台中的第三台：现在能过半了，大家一致投给在场 id 最大的那台。</translation>
+        <translation>S3 启动后，五台中已有三台，可以过半了。三台都投给其中 myid 最大的。</translation>
     </message>
     <message>
         <source>S4 and S5 have larger ids, but they find a leader that already has a quorum, so they become its followers. The largest id doesn&apos;t always win.</source>
-        <translation>S4 和 S5 的 id 更大，但它们看到已有过半服务器跟随的 leader，就加入它。id 最大的不一定胜出。</translation>
+        <translation>S4 和 S5 的 myid 更大，但发现已有过半服务器跟随的 leader，就直接跟随。myid 最大的不一定当选。</translation>
     </message>
     <message>
         <source>A watch fires once: it says that something changed, but not what</source>
@@ -11404,11 +11404,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 reads /a and sets a watch, which is stored on its server, S2.</source>
-        <translation>C2 读取 /a，并在它的服务器 S2 上留下一个监听。</translation>
+        <translation>C2 读取 /a，并在所连的 S2 上注册监听。</translation>
     </message>
     <message>
         <source>The watch has fired and is gone. C2 won&apos;t be notified of further changes until it reads the znode and sets a new watch.</source>
-        <translation>监听已经用完。之后的变化悄无声息，直到 C2 再次读取并重新设置监听。</translation>
+        <translation>监听已经失效。之后的变化不再通知，除非 C2 再次读取并重新注册监听。</translation>
     </message>
     <message>
         <source>Watches survive a reconnect because the client resends them</source>
@@ -11416,15 +11416,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 sets watches on /a and /b. They are stored on its server, S1, so they are lost when S1 crashes.</source>
-        <translation>C1 在它的服务器 S1 上留下两个监听：/a 和 /b。随后 S1 崩溃，监听也随之消失。</translation>
+        <translation>C1 在所连的 S1 上注册了两个监听：/a 和 /b。随后 S1 崩溃，监听也随之消失。</translation>
     </message>
     <message>
         <source>C1 has connected to another server and resent both watches, along with the last zxid it saw. Because /a has changed since then, that watch fires right away. The watch on /b is simply set again.</source>
-        <translation>C1 找到了另一台服务器，把两个监听连同自己见过的最后一个 zxid 一起发了过去。/a 此后已变化：这个监听立即触发。/b 上的那个则重新设置。</translation>
+        <translation>C1 连上另一台服务器，把两个监听和自己见过的最新 zxid 一起发过去。/a 在此之后变过，监听立即触发；/b 的监听则重新注册。</translation>
     </message>
     <message>
         <source>When a session moves to another server, its watches move with it. The old server drops them when the connection closes.</source>
-        <translation>会话迁移时会带走它的监听。在旧服务器上，它们随连接一起结束。</translation>
+        <translation>会话迁移时，监听也跟着迁移。旧服务器上的监听随连接一起清除。</translation>
     </message>
     <message>
         <source>A slow callback holds up every event behind it</source>
@@ -11436,7 +11436,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Not yet. The notification has arrived, but the EventThread is still busy. The SendThread isn&apos;t blocked, so if C1 reads now, it will see the new data.</source>
-        <translation>还没有：通知已经到达，但事件要等 EventThread。SendThread 照常工作：C1 去读取，已经会看到新数据。</translation>
+        <translation>还不知道：通知已经到达，但要等 EventThread 空出来。SendThread 照常工作，所以 C1 此时去读，已能读到新数据。</translation>
     </message>
     <message>
         <source>With fast callbacks, the queue empties immediately.</source>
@@ -11444,7 +11444,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A paused client wakes up and believes that nothing has happened</source>
-        <translation>停顿的客户端醒来，以为什么都没发生</translation>
+        <translation>客户端从停顿中恢复，以为什么都没发生</translation>
     </message>
     <message>
         <source>The leader closes the session no later than one and a half ticks after the timeout. The ephemeral znode is deleted, and C2 is notified right away.</source>
@@ -11452,23 +11452,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 wakes up, and the application picks up where it left off. It writes as if it still owned the znode, and nothing in the client can stop it.</source>
-        <translation>C1 的应用程序恢复后，先做它原本要做的事：照样写入，仿佛会话还在。C1 内部没有任何东西能阻止它。</translation>
+        <translation>C1 的应用程序恢复后，接着做原来的事：以为会话还在，照样写入。客户端内部没有任何机制能拦住它。</translation>
     </message>
     <message>
         <source>Then the SendThread reads from its socket and finds that the server closed the connection long ago. C1 can&apos;t tell whether the write succeeded.</source>
-        <translation>然后 SendThread 读取套接字：服务器早已关闭了连接。C1 不知道那次写入结果如何。</translation>
+        <translation>然后 SendThread 读取套接字，发现服务器早已关闭了连接。C1 不知道那次写入是否成功。</translation>
     </message>
     <message>
         <source>Only a server can tell C1 that its session has expired. C1 finds out when it connects to the next server on its list.</source>
-        <translation>只有服务器能告诉 C1 会话已经没有了。它去问下一台，在那里得知。</translation>
+        <translation>会话是否过期，只有服务器才能告诉 C1。C1 连上下一台服务器后才得知。</translation>
     </message>
     <message>
         <source>C1 has the lowest sequence number, so it is elected. Before announcing this, C1 checked that the znode belongs to its current session.</source>
-        <translation>C1 的编号最小，当选 leader。宣布之前，它先确认那个 znode 属于自己当前的会话。</translation>
+        <translation>C1 的编号最小，当选 leader。宣布当选之前，C1 先确认那个节点属于自己当前的会话。</translation>
     </message>
     <message>
         <source>C1 reconnects with the same session and reads the children and its own znode. It still has the lowest sequence number, so it is elected again.</source>
-        <translation>C1 在同一个会话里重新连上，读取子节点和自己的 znode：编号仍然最小，于是再次当选。</translation>
+        <translation>C1 用原来的会话重新连上，读取子节点和自己的节点，发现编号仍然最小，于是再次当选。</translation>
     </message>
     <message>
         <source>C1 resigns, and the next client in line takes over.</source>
@@ -11484,55 +11484,55 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A paused lock holder wakes up too late, and fencing blocks its write</source>
-        <translation>暂停的持有者醒得太晚，被防护令牌（fencing token）拦下</translation>
+        <translation>持有者停顿太久，写入被防护令牌（fencing token）拦下</translation>
     </message>
     <message>
         <source>C1 holds the lock and writes to the resource. The write includes a fencing token: the zxid of the transaction that created C1&apos;s znode.</source>
-        <translation>C1 持有锁并向资源写入。写入时带上它的防护令牌，即创建它的 znode 的 zxid。</translation>
+        <translation>C1 持有锁并向资源写入。写入时带上防护令牌，即创建锁节点时的 zxid。</translation>
     </message>
     <message>
         <source>Now C2 holds the lock and writes with a higher token. C1 knows nothing about this and still believes that it holds the lock.</source>
-        <translation>现在 C2 持有锁并写入，令牌更大。C1 对此一无所知：它仍然以为自己持有锁。</translation>
+        <translation>现在 C2 持有锁并写入，令牌更大。C1 对此一无所知，仍以为自己持有锁。</translation>
     </message>
     <message>
         <source>C1 wakes up and sends its write. The lock can&apos;t prevent that, but the resource rejects the write because the token is too low.</source>
-        <translation>C1 醒来，做它本来要做的事。没有锁能拦住这次写入：拦住它的是资源，因为它的令牌太小。</translation>
+        <translation>C1 解冻后接着写入。锁拦不住这次写入，是资源发现令牌太小，拒绝了它。</translation>
     </message>
     <message>
         <source>Without the token check, the late write would have gone through.</source>
-        <translation>如果不看令牌，迟到的写入就会得逞。</translation>
+        <translation>如果资源不检查令牌，迟到的写入就会成功。</translation>
     </message>
     <message>
         <source>After reconnecting, C1 searches the znode names for its UUID and finds its znode. It gets the lock without creating a second one.</source>
-        <translation>在新连接上，C1 按名字里的 uuid 查找，找到自己的 znode，持有锁。没有产生第二个 znode。</translation>
+        <translation>重连后，C1 按节点名里的 uuid 找到了自己的节点，获得了锁，没有重复创建。</translation>
     </message>
     <message>
         <source>C2 didn&apos;t put a UUID in its znode&apos;s name, so it simply retries the create. Now it is stuck waiting behind its own first znode, which no one will ever delete.</source>
-        <translation>C2 没有用自己独有的名字。它又创建一次，然后排在自己的第一个 znode 后面等待，而那个 znode 永远没有人会删除。</translation>
+        <translation>C2 的节点名里没有唯一标识，只好再创建一次，结果排在了自己的第一个节点后面，而那个节点没有人会去删除。</translation>
     </message>
     <message>
         <source>If the znode is gone, getData returns NONODE and sets no watch, so C2 reads the children again. With exists(), C2 would be left watching a znode that never comes back.</source>
-        <translation>getData 不会在已消失的 znode 上留下监听：返回 NONODE，C2 重新读取子节点。若用 exists，它就会空等一个不存在的节点。</translation>
+        <translation>节点已不存在时，getData 只返回 NONODE，不会留下监听，于是 C2 重新读取子节点。如果用 exists，就会空等一个不存在的节点。</translation>
     </message>
     <message>
         <source>C3 is waiting, and its znode&apos;s name has no UUID. Someone deletes that znode by hand. C3 doesn&apos;t notice, because it is watching C2&apos;s znode rather than its own.</source>
-        <translation>C3 在等待，名字里没有 uuid。有人手工删除了它的 znode。C3 监听的是 C2 而不是自己：它没有察觉。</translation>
+        <translation>C3 在等锁，节点名里没有 uuid。有人手动删除了 C3 的节点。C3 只监听 C2 的节点，所以没有察觉。</translation>
     </message>
     <message>
         <source>When C2 releases the lock, C3 wakes up and finds that it has lost its place. It creates a new znode at the end of the line.</source>
-        <translation>C2 释放锁后，C3 被唤醒，发现自己的位置没了，于是在队尾创建一个新的 znode。</translation>
+        <translation>C2 释放锁后，C3 被唤醒，发现自己的节点不见了，于是在队尾创建一个新的 znode。</translation>
     </message>
     <message>
         <source>A read/write lock: readers wake up together</source>
-        <translation>读写锁：读者一起醒来</translation>
+        <translation>读写锁：等读锁的客户端一起被唤醒</translation>
     </message>
     <message>
         <source>C1 and C2 are reading. C3 is waiting to write, and C4 and C5 are waiting to read. Each znode&apos;s name shows whether it belongs to a reader or a writer.</source>
-        <translation>C1 和 C2 在读，C3 想写，C4 和 C5 想读。名字区分读者和写者。</translation>
+        <translation>C1、C2 持有读锁，C3 申请写锁，C4、C5 申请读锁。读锁和写锁靠节点名区分。</translation>
     </message>
     <message>
         <source>The writer waits for the reader just ahead of it. C4 and C5 wait for the writer, not for each other.</source>
-        <translation>写者等它前面紧挨着的读者；C4 和 C5 等的是写者，而不是彼此。</translation>
+        <translation>申请写锁的只等紧挨在前面的读锁；C4 和 C5 都等这个写锁，彼此不用等。</translation>
     </message>
     <message>
         <source>An asynchronous reply waits behind earlier events</source>
@@ -11544,7 +11544,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 sends two requests, one asynchronous and one synchronous. Both replies arrive right away, but the asynchronous one has to wait in the EventThread&apos;s queue.</source>
-        <translation>C1 请求两次：一次异步，一次同步。两个应答都马上到达，但第一个要在 EventThread 的队列里等待。</translation>
+        <translation>C1 发出两个请求，一个异步，一个同步。两个应答都马上到达，但异步的那个要在 EventThread 的队列里排队。</translation>
     </message>
     <message>
         <source>A synchronous reply bypasses that queue. But a synchronous call made inside a callback would block the EventThread, so the queue would stall until the reply arrived.</source>
@@ -11552,19 +11552,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 authenticates. The auth packet uses the reserved xid -4, and the client doesn&apos;t wait for the reply.</source>
-        <translation>C1 发送认证信息。这个包的 xid 是 -4：应用的调用不会有这样的编号，也没有谁等待它的应答。</translation>
+        <translation>C1 发送认证信息。这个包的 xid 固定为 -4，普通调用不会用这个编号，也没有调用在等它的应答。</translation>
     </message>
     <message>
         <source>S1 crashes. The next server doesn&apos;t know C1&apos;s identity or its watches, so C1 sends auth first, then setWatches, and then any queued requests.</source>
-        <translation>S1 崩溃。下一台服务器既不知道 C1 的身份，也不知道它的监听：先发 auth，再发 setWatches，然后才是更早的调用。</translation>
+        <translation>S1 崩溃。下一台服务器不知道 C1 的身份和监听，所以 C1 先发 auth，再发 setWatches，然后才发排队中的调用。</translation>
     </message>
     <message>
         <source>If a client uses an authentication scheme that no server supports, it gets AUTHFAILED and its handle becomes unusable. All later requests fail immediately.</source>
-        <translation>没有服务器认识的认证方式：应答是 AUTHFAILED，这个句柄从此作废。之后的请求立刻失败。</translation>
+        <translation>如果服务器不支持这种认证方式，就返回 AUTHFAILED，这个句柄从此作废，之后的请求都立刻失败。</translation>
     </message>
     <message>
         <source>The only way to recover is to create a new handle, which has a new session and none of the old credentials.</source>
-        <translation>只能换一个新句柄。它有新的会话，不带旧句柄的任何认证信息。</translation>
+        <translation>只能换一个新句柄。新句柄使用新的会话，不带之前的任何认证信息。</translation>
     </message>
     <message>
         <source>Three watchers, one watch on the server, one notification</source>
@@ -11580,47 +11580,47 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>When the connection state changes, each watcher is called once, no matter how many paths it is watching. All the watches stay set.</source>
-        <translation>状态变化会找到每一个 Watcher，不论监听多少路径都只通知一次。它不消耗任何监听。</translation>
+        <translation>连接状态变化时，每个 Watcher 都会收到一次通知，不论它监听了多少路径。监听不会因此失效。</translation>
     </message>
     <message>
         <source>Persistent watches stay set; recursive ones cover a whole subtree</source>
-        <translation>持久监听一直保留，递归监听看到整棵子树</translation>
+        <translation>持久监听一直有效，递归监听覆盖整棵子树</translation>
     </message>
     <message>
         <source>C1 adds a persistent watch on /a and a recursive watch on /tree, which doesn&apos;t even exist yet. The addWatch request specifies a watch mode instead of a boolean flag.</source>
-        <translation>C1 给 /a 加持久监听，给还不存在的 /tree 加递归监听。addWatch 携带的是模式，而不是 boolean。</translation>
+        <translation>C1 给 /a 注册持久监听，给还不存在的 /tree 注册递归监听。addWatch 请求里带的是监听模式，而不是 boolean 标志。</translation>
     </message>
     <message>
         <source>Two changes produce two notifications, because a persistent watch isn&apos;t removed when it fires. It stays registered on both the server and the client.</source>
-        <translation>两次修改，两次通知：没有消耗。监听留在服务器上，也留在客户端的表里。</translation>
+        <translation>两次修改，两次通知。监听没有失效，服务器和客户端都还保留着。</translation>
     </message>
     <message>
         <source>The recursive watch reports every change under /tree. It never sends NodeChildrenChanged, because the event for the child itself makes that unnecessary.</source>
-        <translation>递归监听会收到 /tree 之下的一切事件，但从不收到子节点变化：创建事件本身已经足够。</translation>
+        <translation>递归监听会收到 /tree 之下的所有事件，唯独没有子节点变化事件，因为有创建事件就够了。</translation>
     </message>
     <message>
         <source>S1 crashes. The client resends its watches to the next server with setWatches2, since setWatches can&apos;t carry persistent ones. Persistent watches don&apos;t report changes made while the client was disconnected.</source>
-        <translation>S1 崩溃。客户端把这一切再告诉下一台服务器：用 setWatches2，因为 setWatches 没有持久监听的列表。其间的变化，持久监听看不到。</translation>
+        <translation>S1 崩溃。客户端向下一台服务器重新注册监听，用的是 setWatches2，因为 setWatches 不支持持久监听。断开期间的变化，持久监听不会补报。</translation>
     </message>
     <message>
         <source>The &apos;unwatch&apos; command removes watches. The server sends no event for this, so the client generates a PersistentWatchRemoved event itself.</source>
-        <translation>unwatch 收回监听。服务器不为此发送事件，客户端自己生成：PersistentWatchRemoved。</translation>
+        <translation>unwatch 用于移除监听。服务器不会为此发送事件，PersistentWatchRemoved 是客户端自己生成的。</translation>
     </message>
     <message>
         <source>A read waits for its own session&apos;s writes, but no one else&apos;s</source>
-        <translation>读要等本会话自己的写，不等别人的</translation>
+        <translation>读请求只等本会话的写入，不等别人的</translation>
     </message>
     <message>
         <source>The link between S1 and the leader now has a 300 ms delay. C1 and C2 are both clients of S1.</source>
-        <translation>现在 S1 与 leader 之间要 300 毫秒。C1 和 C2 都是 S1 的客户端。</translation>
+        <translation>现在 S1 与 leader 之间的延迟是 300 毫秒。C1 和 C2 都连着 S1。</translation>
     </message>
     <message>
         <source>The commit reaches S1, which replies to the write and then to the waiting read. C1 always sees its own writes, no matter which server it uses.</source>
-        <translation>提交到达 S1，先应答写，再应答它后面的读。不论问哪台服务器，C1 都读得到自己写的内容。</translation>
+        <translation>COMMIT 到达后，S1 先应答写请求，再应答排在后面的读请求。不论连哪台服务器，C1 都能读到自己写的内容。</translation>
     </message>
     <message>
         <source>Each reply includes the last zxid that S1 had applied at the time. C2&apos;s last zxid is older than C1&apos;s, even though both use the same server.</source>
-        <translation>每个应答都带着 S1 当时已应用到的 zxid。虽然问的是同一台服务器，C2 看到的历史比 C1 少。</translation>
+        <translation>每个应答都带着 S1 当时已应用到的 zxid。虽然连的是同一台服务器，C2 读到的数据却比 C1 的旧。</translation>
     </message>
     <message>
         <source>Everyone sees the same order, but not at the same time</source>
@@ -11628,11 +11628,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is 200 milliseconds away from the leader. C1 writes x and then y. C2 reads from S2, and C3 reads from S1.</source>
-        <translation>S1 离 leader 很远：200 毫秒。C1 先写 x，再写 y。C2 问 S2，C3 问 S1。</translation>
+        <translation>S1 离 leader 很远，延迟 200 毫秒。C1 先写 x，再写 y。C2 从 S2 读取，C3 从 S1 读取。</translation>
     </message>
     <message>
         <source>At the same moment, C2 sees x = 1 but C3 sees x = 0, because the write hasn&apos;t reached S1 yet. Both replies are valid.</source>
-        <translation>同一时刻，C2 看到 x = 1，C3 仍看到 x = 0：S1 还没有得知。两个答案都是对的。</translation>
+        <translation>同一时刻，C2 读到 x = 1，C3 仍读到 x = 0，因为 S1 还没收到提交。两个结果都是允许的。</translation>
     </message>
     <message>
         <source>No client can ever see y = 1 before x = 1. Every server applies transactions in zxid order, and a session never goes back to older data.</source>
@@ -11640,63 +11640,63 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 tries to switch to S1, which has fallen behind again. C2 has seen a zxid that S1 hasn&apos;t applied yet, so S1 closes the connection. C2 tries the other servers on its list.</source>
-        <translation>C2 转到又落后了的 S1。它见过的比 S1 已应用的多，于是 S1 关闭连接，C2 沿列表继续尝试。</translation>
+        <translation>C2 改连 S1，而 S1 又落后了。C2 见过的 zxid 比 S1 的大，于是 S1 关闭连接，C2 接着尝试列表中的下一台。</translation>
     </message>
     <message>
         <source>After trying every server, the client waits a second and starts over. Its connection state hasn&apos;t changed, so no watcher has been notified.</source>
-        <translation>全部试过了：它等一秒，再从头来。状态没有变化，所以没有通知任何 Watcher。</translation>
+        <translation>列表里的服务器都试过了，客户端等一秒，再从头试起。连接状态没有变，所以不会通知 Watcher。</translation>
     </message>
     <message>
         <source>From now on, the client waits a random time of up to a second before each attempt. This keeps thousands of clients from all reconnecting at once.</source>
-        <translation>从现在起，每次尝试之前它随机休眠不到一秒，免得上千个客户端一拥而上。</translation>
+        <translation>从现在起，客户端每次尝试前都随机等待不到一秒，免得上千个客户端一拥而上。</translation>
     </message>
     <message>
         <source>A barrier is just a znode. C1 creates it, and C2 and C3 have to wait as long as it exists.</source>
-        <translation>屏障就是一个 znode。C1 创建它；只要它存在，C2 和 C3 就等待。</translation>
+        <translation>屏障就是一个 znode，由 C1 创建。只要这个节点还在，C2 和 C3 就得等待。</translation>
     </message>
     <message>
         <source>With a double barrier, the computation starts only when three clients have arrived. The first two will wait for the “ready” znode.</source>
-        <translation>双重屏障：到齐三个才开始计算。先来两个，它们会等待 znode ready。</translation>
+        <translation>双重屏障：三个客户端到齐才开始计算。先到的两个等待 ready 节点出现。</translation>
     </message>
     <message>
         <source>The third client creates “ready”, and they all start.</source>
-        <translation>第三个创建 ready：大家开始。</translation>
+        <translation>第三个客户端创建 ready，三个一起开始。</translation>
     </message>
     <message>
         <source>C2 and C4 are tracking a configuration znode. It doesn&apos;t exist yet, so they call exists() to watch for its creation.</source>
-        <translation>C2 和 C4 跟踪一项配置。它还不存在：exists 留下一个监听，等它被创建。</translation>
+        <translation>C2 和 C4 关注一项配置。配置节点还不存在，所以先用 exists 注册监听，等它被创建。</translation>
     </message>
     <message>
         <source>Both clients are notified of each change. They have to read the znode to see what changed, and that read also sets the next watch.</source>
-        <translation>每次变化都唤醒它们；变了什么要自己去读，读取同时留下下一个监听。</translation>
+        <translation>每次变化都会唤醒它们。变成了什么要自己去读，读取时顺便重新注册监听。</translation>
     </message>
     <message>
         <source>Two changes in a row may show up as one. A watch tells you that something changed, but not what changed or how many times.</source>
-        <translation>接连两次变化可能合成一次：监听只告诉你发生了变化，不说是什么，也不说几次。</translation>
+        <translation>接连两次变化可能只有一次通知：监听只告诉你变了，不说变成什么，也不说变了几次。</translation>
     </message>
     <message>
         <source>C1 and C3 are instances of a service, and C2 looks them up. Each instance stores its address in an ephemeral znode.</source>
-        <translation>C1 和 C3 是一项服务的实例；C2 寻找它们。每个实例是一个带地址的临时节点。</translation>
+        <translation>C1 和 C3 是同一项服务的实例，C2 要查找它们。每个实例对应一个存有地址的临时节点。</translation>
     </message>
     <message>
         <source>C2 loses the connection to its server. It keeps using the last known list and will read the list again after it reconnects.</source>
-        <translation>C2 失去了服务器：它继续使用最后知道的列表，回来后再重新读取。</translation>
+        <translation>C2 与服务器断开了，只能沿用上次的列表，重连后再重新读取。</translation>
     </message>
     <message>
         <source>Group membership: a member is listed as long as its session lasts</source>
-        <translation>组成员：名字与会话同在</translation>
+        <translation>组成员管理：会话在，成员就在</translation>
     </message>
     <message>
         <source>Three clients join a group. Each one creates an ephemeral znode under the group&apos;s znode and watches the list of members.</source>
-        <translation>三个客户端加入一个组。每个在组里有一个临时节点，并监听全体列表。</translation>
+        <translation>三个客户端加入同一个组，各自创建一个临时节点，并监听成员列表。</translation>
     </message>
     <message>
         <source>C2 leaves. The others are notified that the list has changed, and they read it again.</source>
-        <translation>C2 离开，其他成员被告知列表有变化。它们重新读取。</translation>
+        <translation>C2 退出，其他成员收到列表变化的通知，于是重新读取。</translation>
     </message>
     <message>
         <source>A disconnected member can&apos;t tell how much longer it will stay on the list. If it reconnects in time, it remains in the group.</source>
-        <translation>没有连接时，成员不知道别人还能看到它多久。及时回来，它还在组里。</translation>
+        <translation>连接断开后，成员不知道自己还能在列表里留多久。只要及时重连，就仍在组里。</translation>
     </message>
     <message>
         <source>C1 adds three elements. They are persistent sequential znodes, numbered in the order they were added.</source>
@@ -11704,59 +11704,59 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 and C3 both try to take an element at the same time. They read the same list and try to delete the same znode. One succeeds, and the other gets NONODE and tries the next element.</source>
-        <translation>C2 和 C3 同时各取一个。两个读到同一个列表；一个 delete 成功，另一个得到 NONODE，继续看下一个。</translation>
+        <translation>C2 和 C3 同时各取一个元素。两者读到同一份列表，一个 delete 成功，另一个收到 NONODE，接着取下一个。</translation>
     </message>
     <message>
         <source>C4 wants three elements. It takes the only one left and waits for more, using the watch it set when it read the children.</source>
-        <translation>C4 要三个。它取走最后一个，然后等下一个：读取子节点时留下了监听。</translation>
+        <translation>C4 要取三个元素。取走最后一个后，就等待新元素：读取子节点时已注册了监听。</translation>
     </message>
     <message>
         <source>Eureka has no leader to elect. C3 notices the crash on its next fetch or heartbeat and switches to another server. No client is refused.</source>
-        <translation>Eureka 没有什么可选举的。C3 在下一次拉取或心跳时发现，就去问下一台服务器；没有人被拒绝。</translation>
+        <translation>Eureka 不需要选举。C3 在下一次拉取或心跳时发现故障，改问下一台服务器，没有请求被拒绝。</translation>
     </message>
     <message>
         <source>The machine restarts with nothing in memory. Its Eureka server copies the registry from a peer and then starts counting renewals.</source>
-        <translation>机器回来了，内存是空的。Eureka 先从对等节点复制注册表，再开始统计续约。</translation>
+        <translation>机器重启后内存是空的。Eureka 先从对等节点复制注册表，再开始统计续约。</translation>
     </message>
     <message>
         <source>On the minority side, ZooKeeper has no quorum, so clients can&apos;t connect and lookups fail. At least C5 knows that it has no data.</source>
-        <translation>在少数派一边，ZooKeeper 未过半：没有连接，没有应答。C5 至少知道自己什么也不知道。</translation>
+        <translation>少数派一侧的 ZooKeeper 未过半，既不接受连接，也不应答。不过 C5 至少清楚自己没有拿到列表。</translation>
     </message>
     <message>
         <source>On the majority side, ZooKeeper has expired the sessions of C1, C2, and C3, so its list is accurate again. Eureka is still waiting for its leases to expire. A 30-second lease actually lasts twice that long.</source>
-        <translation>在多数派一边，ZooKeeper 已经让 C1、C2、C3 的会话过期：它给出的又是真实的了。Eureka 还在等 30 秒的租约，而租约实际要两倍那么久。</translation>
+        <translation>在多数派一侧，C1、C2、C3 的会话已经过期，ZooKeeper 的列表又与实际相符了。Eureka 还在等 30 秒的租约到期，而实际要等两倍的时间。</translation>
     </message>
     <message>
         <source>Eight instances each renew their lease six times a minute, for a total of 48 renewals. Eureka assumes one extra instance and expects 54. It needs more than 85% of that, so the threshold is 45.</source>
-        <translation>八个实例每分钟各续约六次：48 次。Eureka 还多期望一个它并不认识的，共九个，要多于 54 的 85%：多于 45 次。</translation>
+        <translation>八个实例每分钟各续约六次，共 48 次。Eureka 计算阈值时会多算一个实例，九个共 54 次，续约数必须超过其中的 85%，即多于 45 次。</translation>
     </message>
     <message>
         <source>ZooKeeper expired their sessions long ago and lists only the four live instances.</source>
-        <translation>ZooKeeper 早就让它们的会话过期了，给出的是活着的四个。</translation>
+        <translation>在 ZooKeeper 中，这些实例的会话早已过期，列表里只有存活的四个。</translation>
     </message>
     <message>
         <source>Two instances come back at their old addresses and six new ones join, so there are enough renewals again. Eureka resumes evicting expired instances, in random order and at most 15% of the registry at a time.</source>
-        <translation>其中两个以旧地址回来了，又来了六个新的：续约又足够了。租约可以过期，但每次最多剔除全部实例的 15%，随机挑选。</translation>
+        <translation>其中两个用原地址恢复了，又新增六个，续约数重新够了。租约又可以过期，但每次最多随机剔除全部实例的 15%。</translation>
     </message>
     <message>
         <source>One address, two owners: the later timestamp wins</source>
-        <translation>一个地址，两个主人：时间戳晚的胜出</translation>
+        <translation>同一地址注册两次：时间戳晚的胜出</translation>
     </message>
     <message>
         <source>S1 and C1 are cut off. On the other side, someone starts a second copy of the same instance, and C2 takes over its address.</source>
-        <translation>S1 被断开，C1 在它旁边。有人在另一边又启动了同一个实例：C2 接管了它的地址。</translation>
+        <translation>S1 被隔离，C1 也在这一侧。有人在另一侧又启动了同一个实例：C2 接管了 C1 的地址。</translation>
     </message>
     <message>
         <source>Now one address has two owners. Each Eureka server trusts the owner on its own side. In ZooKeeper, the majority sees the new owner and expires the old owner&apos;s session.</source>
-        <translation>一个地址有两个主人。Eureka 的每一边相信自己的那个；ZooKeeper 的多数派知道新的那个，并让旧的会话过期。</translation>
+        <translation>同一个地址有了两份注册。Eureka 两侧各认各的；ZooKeeper 的多数派只认新的，并让旧会话过期。</translation>
     </message>
     <message>
         <source>After the network heals, a heartbeat for the old registration gets a 409 Conflict reply that contains the newer one. The last write wins, and the old registration is silently overwritten.</source>
-        <translation>恢复之后，心跳遇到更新的注册：409 Conflict，应答里带着更新的那个。最后写入者胜出，另一个被直接覆盖。</translation>
+        <translation>网络恢复后，心跳遇到较新的注册信息，收到 409 Conflict 和这份信息。后写入的胜出，旧的被直接覆盖。</translation>
     </message>
     <message>
         <source>C1 requests a lock, but /locks doesn&apos;t exist yet. The create fails, so the recipe first creates the parents as container znodes. Kazoo creates persistent parents instead.</source>
-        <translation>还没有人创建 /locks。C1 请求锁：它的 create 找不到父节点，于是先创建父节点，类型是容器节点。kazoo 创建的则是持久节点。</translation>
+        <translation>/locks 还不存在。C1 加锁时 create 找不到父节点，于是先把父节点创建为容器节点。kazoo 创建的则是持久节点。</translation>
     </message>
     <message>
         <source>/locks survived the first check because it still had a child, /locks/a. A minute later, it was empty and was deleted. /held stays because it has a child, and /empty stays because it has never had one.</source>
@@ -11764,35 +11764,35 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 now requests the lock, finds that the parents are gone, and re-creates them. Sequence numbers restart at 0, so only the zxid shows which lock znode is newer.</source>
-        <translation>现在 C2 想要这把锁，发现父节点已经不在，于是重新创建。编号又从 0 开始：只有 znode 的 zxid 还能说明谁来得更晚。</translation>
+        <translation>现在 C2 来加锁，发现父节点已不在，于是重新创建。编号又从 0 开始，只有看节点的 zxid 才能分出先后。</translation>
     </message>
     <message>
         <source>A new leader runs the check on its own schedule. It doesn&apos;t delete containers that are still in use.</source>
-        <translation>新的 leader 按自己的时间检查。正在使用的容器它不会动。</translation>
+        <translation>新 leader 按自己的周期检查，不会删除仍在使用的容器节点。</translation>
     </message>
     <message>
         <source>S3, the leader, is cut off, and its client C1 pauses for longer than the session timeout. Unaware that it has lost its quorum, S3 starts closing the session and tells C1 that the session has expired.</source>
-        <translation>leader S3 被隔离，连接着它的 C1 停顿的时间超过了会话超时。S3 自认为仍是 leader：它开始关闭这个会话，并告诉 C1 会话已过期。</translation>
+        <translation>leader S3 被隔离，连着 S3 的 C1 又停顿太久，超过了会话超时。S3 仍以为自己是 leader，于是发起关闭会话，并告诉 C1 会话已过期。</translation>
     </message>
     <message>
         <source>No follower acknowledges the session close. The other two servers elect a new leader, which still has C1&apos;s old session and znode. C1 opens a new session, sees its UUID in that znode&apos;s name, and reuses the znode.</source>
-        <translation>但没有人确认这个关闭。另外两台选出了新的 leader，在它看来 C1 的旧会话还活着：znode 也还在。C1 有了新会话，在一个名字里找到自己的 uuid，便不再追问。</translation>
+        <translation>但关闭会话的提议无人确认。另外两台选出了新 leader，在那边 C1 的旧会话仍然有效，节点也还在。C1 建立新会话后，在一个节点名里找到自己的 uuid，就直接沿用了。</translation>
     </message>
     <message>
         <source>The old session expires, and C1&apos;s znode is deleted. C3 was watching that znode and takes the lock. C1 is never notified, so it still believes it holds the lock. Only the fencing token can tell the two holders apart.</source>
-        <translation>旧会话过期。C3 监听着 C1 的 znode，看到它消失，便持有了锁。C1 没有得到任何通知：它也相信自己持有锁。只有防护令牌能把两者区分开。</translation>
+        <translation>旧会话过期，C1 的节点被删除，监听它的 C3 获得了锁。C1 没有收到任何通知，也以为自己持有锁。只有防护令牌能区分两者。</translation>
     </message>
     <message>
         <source>C1 holds one lock and C2 holds another. All the other clients request both. For the first lock, each client watches the one just ahead of it. For the second, they all watch the holder.</source>
-        <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都要：第一把锁上每个人只监听前一个，第二把锁上所有人都监听持有者。</translation>
+        <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都申请：第一把锁各自只监听前一个，第二把锁全都监听持有者。</translation>
     </message>
     <message>
         <source>C4 joins using C1&apos;s name. A znode with that name already exists and belongs to another session, but Curator just overwrites its data with C4&apos;s and continues.</source>
-        <translation>C4 用 C1 的名字加入。这个 znode 已经存在，属于另一个会话：Curator 把 C4 的数据写进去，然后继续。</translation>
+        <translation>C4 用 C1 的名字加入。同名节点已经存在，属于另一个会话，Curator 只把 C4 的数据写进去，就继续运行。</translation>
     </message>
     <message>
         <source>C1 leaves and deletes the znode. C4 was watching that znode and re-creates it, so it now belongs to C4.</source>
-        <translation>C1 离开并删除了这个 znode。C4 监听着它，于是重新创建：现在它是 C4 自己的了。</translation>
+        <translation>C1 退出并删除了这个节点。C4 监听到删除，于是重新创建，现在节点属于 C4 了。</translation>
     </message>
     <message>
         <source>Why a follower applies a transaction only on COMMIT</source>
@@ -11808,7 +11808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In this run, epochs are kept only in memory, as they were before ZooKeeper 3.4.0. After a restart, a server uses the epoch of its last zxid.</source>
-        <translation>在这里 epoch 只保存在内存里，和 ZooKeeper 3.4.0 之前一样。服务器重启后，按最后一个 zxid 的 epoch 推算。</translation>
+        <translation>规则关闭后，epoch 只保存在内存里，和 ZooKeeper 3.4.0 之前一样。服务器重启后，按最后一个 zxid 的 epoch 推算。</translation>
     </message>
     <message>
         <source>Why a proposal is written to disk before it is acknowledged</source>
@@ -11820,7 +11820,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only S3 has 1.2 in its log. If S3 is elected, 1.2 will count as committed, but only after a quorum has received it and acknowledged NEWLEADER.</source>
-        <translation>只有 S3 的日志里有 1.2。它若成为 leader，1.2 就算已提交；但要等过半服务器都有了它并确认了 NEWLEADER。</translation>
+        <translation>只有 S3 的日志里有 1.2。S3 若成为 leader，1.2 就算已提交，但前提是过半服务器都已同步到 1.2 并确认了 NEWLEADER。</translation>
     </message>
     <message>
         <source>Why a quorum must be more than half of the servers</source>
@@ -11828,7 +11828,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In this run, two out of four servers count as a quorum. Any two majorities have a server in common, but two halves might not.</source>
-        <translation>四台服务器。在这里半数，也就是两台，就算过半。两个多数总有一台共同的服务器；两个半数则未必。</translation>
+        <translation>四台服务器。这里把规则改成半数（两台）就够。两个多数派必有交集，两个半数则未必。</translation>
     </message>
     <message>
         <source>Why a leader synchronizes its followers before any server handles clients</source>
@@ -11912,19 +11912,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4685 in 3.8.4: a quorum is running, but clients get no service for 20 s</source>
-        <translation>3.8.4 里的 ZOOKEEPER-4685：过半服务器在运行，却有 20 秒无人提供服务</translation>
+        <translation>3.8.4 里的 ZOOKEEPER-4685：过半服务器在运行，却停服 20 秒</translation>
     </message>
     <message>
         <source>Join order 1 of 5 (as in 3.6.2): epoch, ACK, and a delayed log write</source>
-        <translation>加入的顺序，五种之一（如 3.6.2）：epoch、ACK，落盘以后再说</translation>
+        <translation>同步的步骤顺序之一（如 3.6.2）：先写 epoch、发 ACK，之后才落盘</translation>
     </message>
     <message>
         <source>Join order 2 of 5 (as in 3.8.4): epoch, then ACK and log write in parallel</source>
-        <translation>加入的顺序，五种之二（如 3.8.4）：epoch、ACK，同时落盘</translation>
+        <translation>同步的步骤顺序之二（如 3.8.4）：先写 epoch，边落盘边发 ACK</translation>
     </message>
     <message>
         <source>Join order 5 of 5 (since 3.8.5): log write, epoch, NEWLEADER ACK, transaction ACK</source>
-        <translation>加入的顺序，五种之五（自 3.8.5 起）：落盘、epoch、NEWLEADER 的 ACK、事务的 ACK</translation>
+        <translation>同步的步骤顺序之五（自 3.8.5 起）：落盘、epoch、NEWLEADER 的 ACK、事务的 ACK</translation>
     </message>
     <message>
         <source>An ensemble with some rules disabled</source>
@@ -11956,43 +11956,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why votes are compared by epoch and zxid before id</source>
-        <translation>为什么选票先比较 epoch 和 zxid，再比较 id</translation>
+        <translation>为什么选票先比较 epoch 和 zxid，再比较 myid</translation>
     </message>
     <message>
         <source>The new leader has never heard of 1.1, even though C1 was told that it succeeded. COMMIT means that a majority has the transaction on disk, so anything applied after COMMIT is never lost.</source>
-        <translation>新的 leader 从没听说过 1.1，而 C1 已被告知它完成了。COMMIT 表示过半服务器的磁盘上都有它；到那时才应用的，永远不会丢失。</translation>
+        <translation>新 leader 没有 1.1，而 C1 已收到成功的应答。COMMIT 表示过半服务器都已落盘，等到这时才应用，事务就不会丢。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
-        <translation>同一段历史，没有这个缺陷：断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
+        <translation>同样的经过，但没有这个缺陷：断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
     </message>
     <message>
         <source>The symptom: a server that missed an election came back with an extra write and kept it. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
-        <translation>当时发生了什么：选举时不在场的一台服务器带着多出来的一次写回来了，并且把它留了下来。断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
+        <translation>故障现象：一台没参加选举的服务器带着多出的事务回来，而且没有把它删掉。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
-        <translation>同一段历史，没有这个缺陷：写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
+        <translation>同样的经过，但没有这个缺陷：写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
     </message>
     <message>
         <source>The symptom: an ensemble with a quorum took two attempts and 20 s to start. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
-        <translation>当时发生了什么：集群里已有过半服务器在运行，却要选第二次才能恢复服务，第一次还白等了二十秒。写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
+        <translation>故障现象：集群里已有过半服务器在运行，却白等了二十秒，第二次选举后才恢复服务。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
     </message>
     <message>
         <source>S2 has applied 1.2 but skipped 1.1. Once the leader has prepared the history for a learner, it must send that learner every new proposal.</source>
-        <translation>S2 没有应用 1.1 就应用了 1.2。从它的历史汇总好的那一刻起，learner 就必须得到所有提议。</translation>
+        <translation>S2 跳过 1.1，直接应用了 1.2。从 leader 备好同步数据的那一刻起，之后的每个提议都必须发给这个 learner。</translation>
     </message>
     <message>
         <source>S1 and S3 are serving clients. The leader, S3, has a slow disk. Next, C1 opens a session on S1 (transaction 1.1). When is it safe for S1 to report success to C1?</source>
-        <translation>S1 和 S3 在服务。leader S3 的磁盘很慢。C1 连接 S1；创建会话的事务将是 1.1。S1 什么时候才可以告诉 C1 已经完成？</translation>
+        <translation>S1 和 S3 正常服务。leader S3 的磁盘很慢。C1 连接 S1；创建会话的事务将是 1.1。S1 什么时候才可以告诉 C1 已经完成？</translation>
     </message>
     <message>
         <source>In this run, S1 applied 1.1 and reported success to C1 as soon as its own disk write finished. But 1.1 is on only one of the three disks.</source>
-        <translation>1.1 已在 S1 的磁盘上。在这里这就够了：S1 应用了它，并告诉 C1 已经完成。可是三块磁盘中只有一块上有它。</translation>
+        <translation>1.1 已在 S1 上落盘。规则关闭后，S1 就此应用了它，并告诉 C1 已经完成。可是三台中只有一台落盘。</translation>
     </message>
     <message>
         <source>C1 is connected to S1. Now the leader, S3, is cut off, but it won&apos;t notice right away. S1 restarts, S2 starts, and the two form a quorum without S3.</source>
-        <translation>C1 连接着 S1。现在 leader S3 被隔开，自己还没有察觉。S1 重新启动，S2 也一起启动：没有 S3 也过半。</translation>
+        <translation>C1 连接着 S1。现在 leader S3 被隔开，自己还没有察觉。S1 重新启动，S2 也一起启动：不算 S3 也已过半。</translation>
     </message>
     <message>
         <source>S1 is the new leader. Next, C1 reconnects to S1 and creates /a.</source>
@@ -12000,11 +12000,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 has created /a (transaction 2.1). Next, C1 switches to S3 and reads /a. S3 still thinks it is the leader and has nothing newer than 1.1. What should S3 do?</source>
-        <translation>C1 被告知 /a 已经创建，这就是 2.1。现在它转向 S3，S3 还以为自己是 leader，却只到 1.1。C1 读 /a。S3 该怎么应答？</translation>
+        <translation>C1 得知 /a 创建成功，即事务 2.1。现在 C1 改连 S3 并读取 /a。S3 还以为自己是 leader，却只到 1.1。S3 该怎么应答？</translation>
     </message>
     <message>
         <source>In this run, S3 accepted the connection, so C1 can&apos;t see its own write. If S3 had refused, C1 would have moved on to a server that is at least as up to date as the client.</source>
-        <translation>在这里 S3 照样接受了它，于是 C1 读到：它自己做过的事从没发生过。如果被拒绝，它就会去找一台至少和它知道得一样多的服务器。</translation>
+        <translation>规则关闭后，S3 照样接受了连接，于是 C1 读不到自己刚创建的节点。如果被拒绝，C1 就会去找一台数据不比自己旧的服务器。</translation>
     </message>
     <message>
         <source>The leader has the slower disk. Next, three clients connect in quick succession. While the leader writes the transaction for C1&apos;s session (1.1), the other two transactions will wait and then be written as a batch.</source>
@@ -12012,11 +12012,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>1.1 is committed, and S1 has already acknowledged 1.2 and 1.3. When the leader finishes writing them to its own disk, both will reach a quorum at the same time. Which should be committed first?</source>
-        <translation>1.1 已提交，S1 也已经确认了 1.2 和 1.3。leader 自己的磁盘即将同时写完这两个，那时两者都会得到过半确认。应该先提交哪一个？</translation>
+        <translation>1.1 已提交，S1 也已经确认了 1.2 和 1.3。leader 自己的磁盘即将同时写完这两个事务，届时两个事务都会得到过半确认。应该先提交哪一个？</translation>
     </message>
     <message>
         <source>The leader checked 1.3 first and committed it, skipping 1.2. With the rule enabled, 1.3 waits for 1.2, no matter which one is checked first.</source>
-        <translation>leader 先看了 1.3，没有什么拦住它：1.2 被落在后面。有了这条规则，不论先看哪一个，1.3 都要等 1.2。</translation>
+        <translation>leader 先检查 1.3，就直接提交了，1.2 反而落在后面。有了这条规则，不论先检查哪个，1.3 都要等 1.2。</translation>
     </message>
     <message>
         <source>There is no leader, even though S1 and S2 form a quorum. This is why every vote carries a round number: it lets servers ignore votes from earlier elections.</source>
@@ -12028,15 +12028,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 is the leader of epoch 1, but so is S3, which hasn&apos;t noticed anything yet. Both would assign 1.1 to their first write. If S1 had saved its promise to disk, it would remember epoch 1, and the new epoch would be 2.</source>
-        <translation>S2 也领导 epoch 1，而 S3 还什么都没有察觉。两者写下的第一个事务都会叫 1.1。如果承诺已经落盘，S1 就知道有过 epoch 1，新的 epoch 就是 2。</translation>
+        <translation>S2 也成了 epoch 1 的 leader，而 S3 毫无察觉。两者的第一个事务都会编号为 1.1。如果承诺已经落盘，S1 就知道有过 epoch 1，新的 epoch 就是 2。</translation>
     </message>
     <message>
         <source>The leader has a FIFO queue for each follower. Next, two clients connect. The first two transactions, 1.1 and 1.2, will create their sessions.</source>
-        <translation>leader 为每个 follower 准备一个 FIFO 队列。两个客户端连接上来：创建会话将用掉最初的两个事务，即 1.1 和 1.2。</translation>
+        <translation>leader 为每个 follower 准备一个 FIFO 队列。两个客户端发起连接，创建会话将用掉最初的两个事务，即 1.1 和 1.2。</translation>
     </message>
     <message>
         <source>Both proposals are in flight. In this run, packets can arrive out of order, and the second proposal will arrive first. Will S1 notice?</source>
-        <translation>两个提议都在路上。在这里，数据包可能互相超越，第二个提议先到。S1 看得出来吗？</translation>
+        <translation>两个提议都在路上。规则关闭后，数据包可能互相超越，第二个提议先到。S1 看得出来吗？</translation>
     </message>
     <message>
         <source>No. S1 has both transactions on disk, and both are committed. Next, the packets are reordered again: COMMIT 1.2 arrives before COMMIT 1.1. What will S1 apply?</source>
@@ -12044,11 +12044,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An ACK is a promise: “I will keep this transaction, no matter what.” In this run, servers send the ACK first and write to disk later. Next, C1 opens a session (transaction 1.1).</source>
-        <translation>ACK 的意思是：不管我发生什么，这个事务我都保有。在这里，服务器立即这样说，之后才写盘。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>ACK 的意思是：无论出什么故障，我都不会丢掉这个事务。规则关闭后，服务器先发 ACK，再写盘。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>S1 and the leader, S3, have both acknowledged 1.1. That is a quorum, so 1.1 is committed, but neither disk write has finished. Now S3 is cut off, and S1 loses power.</source>
-        <translation>leader S3 和 S1 确认了 1.1。已过半，所以它被提交了。可是两块磁盘都还在写它。现在 S3 的网络断开，S1 断电。</translation>
+        <translation>leader S3 和 S1 确认了 1.1。已过半，所以它被提交了。可是两台都还没落盘。现在 S3 的网络断开，S1 断电。</translation>
     </message>
     <message>
         <source>S1 lost 1.1 in the power failure. S3 is cut off and still writing to disk. Now S1 restarts, S2 starts, and the two form a new quorum. Will their leader have 1.1?</source>
@@ -12060,15 +12060,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 is healthy and connected to S1. But its next ping is delayed in the network or in a queue, and S1&apos;s clock keeps running. What is S1 allowed to do about the session?</source>
-        <translation>C1 连接着 S1，一切正常。但它的下一个 ping 迟到了，还在路上或在队列里；只有 S1 的时钟在走。S1 可以怎样处理这个会话？</translation>
+        <translation>C1 连接着 S1，一切正常。但 C1 的下一个 ping 迟到了，还在路上或队列里，而 S1 的时钟照常在走。S1 可以怎样处理这个会话？</translation>
     </message>
     <message>
         <source>In this run, S1 ended the session on its own, but the other servers still consider C1 alive. Only the leader tracks every client. It ends a session with a transaction, which all servers apply in the same order.</source>
-        <translation>在这里 S1 自行结束了会话。在 S1 看来会话结束了，在其他服务器看来 C1 还在。leader 能得知每个客户端的情况，它的决定是一个事务：对所有服务器都一样，在历史中位于同一处。</translation>
+        <translation>规则关闭后，S1 自行结束了会话，其他服务器却认为 C1 还在。只有 leader 掌握所有客户端的情况，而且它的决定是一个事务，在每台服务器的日志里位置都相同。</translation>
     </message>
     <message>
         <source>S1 is the leader of epoch 2. S3 has lost its quorum and should step down. In this run, it keeps acting as a leader, although it can&apos;t commit anything. Now the partition heals, and C1 connects to S1.</source>
-        <translation>S1 领导 epoch 2。S3 失去了过半 follower 的联系，本该进入崩溃恢复。在这里它却独自继续领导：什么也提交不了，也不去找谁。现在网络恢复，C1 连接 S1。</translation>
+        <translation>S1 是 epoch 2 的 leader。S3 与过半 follower 失去联系，本该进入崩溃恢复，这里却不退位：既提交不了，也不重新选举。现在网络恢复，C1 连接 S1。</translation>
     </message>
     <message>
         <source>The partition has healed. C1 will open a session (transaction 2.1), and all three servers have 3 s to apply that transaction. Will S3 make it in time?</source>
@@ -12076,23 +12076,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The new leader, S2, is missing data that clients could read on the old leader. If the old leader had waited for a quorum to acknowledge NEWLEADER, S1 would have 1.2 on disk and would have won the election.</source>
-        <translation>新的 leader S2 缺少旧 leader 已经提供过的内容。如果过半服务器先确认了 NEWLEADER，1.2 就会在 S1 的磁盘上，S1 会带着它当 leader。</translation>
+        <translation>新 leader S2 缺少客户端已经从旧 leader 读得到的数据。如果先等过半服务器确认 NEWLEADER，1.2 就已在 S1 上落盘，当选的会是 S1。</translation>
     </message>
     <message>
         <source>Next, S1 and S2 join the leader, S3, at the same time. S3 will send them its history, which is still empty, followed by NEWLEADER.</source>
-        <translation>S1 和 S2 将同时加入 leader S3。S3 先把历史发给它们，现在历史还是空的，然后发 NEWLEADER。</translation>
+        <translation>S1 和 S2 将同时连上 leader S3。S3 先发送同步数据（目前是空的），再发 NEWLEADER。</translation>
     </message>
     <message>
         <source>S3 is the leader. S1 has acknowledged NEWLEADER, but S2&apos;s ACK is still in flight. In this run, proposals go only to servers that have finished synchronizing. Next, C1 opens a session (transaction 1.1). Which servers will get 1.1?</source>
-        <translation>S1 已确认 NEWLEADER，S3 正式就任。S2 的 ACK 还在路上。现在 C1 连接上来：创建会话的事务将是 1.1。在这里，提议只发给已经同步完的服务器。谁会收到 1.1？</translation>
+        <translation>S1 已确认 NEWLEADER，S3 正式上任。S2 的 ACK 还在路上。现在 C1 发起连接，创建会话的事务将是 1.1。规则关闭后，提议只发给已经同步完的服务器。谁会收到 1.1？</translation>
     </message>
     <message>
         <source>S2 missed 1.1, which was proposed too late to be part of synchronization and too early to be broadcast to S2. Next, C2 opens a session (transaction 1.2), and this time S2 gets the proposal. What will S2 do with it?</source>
-        <translation>1.1 与 S2 错过了：对同步来说太晚，对广播来说太早。S2 现在已在服务，会收到下一个事务，即 C2 的会话 1.2。它会怎样处理 1.2？</translation>
+        <translation>S2 漏掉了 1.1：同步时还没有这个事务，广播时又没算上 S2。S2 现在已在服务，将收到下一个事务 1.2（创建 C2 的会话）。S2 会怎样处理？</translation>
     </message>
     <message>
         <source>S2 and S4 have both been elected, and neither side can hear the other. Which epoch will each leader choose?</source>
-        <translation>S2 和 S4 都当选了。没有谁能同时收到两边的消息。这两台各会用哪个 epoch？</translation>
+        <translation>S2 和 S4 都当选了，而两边互不相通。这两台各会用哪个 epoch？</translation>
     </message>
     <message>
         <source>Both chose epoch 1. This is split brain: two leaders in the same epoch would each assign zxid 1.1 to a different transaction. If a quorum required three of the four servers, neither half could elect a leader.</source>
@@ -12100,47 +12100,47 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 and S3 have committed 1.1, but S1 missed it. S2 is down. Now S1 and S3 start. A leader normally brings each follower up to date before sending UPTODATE. In this run, the leader skips that step.</source>
-        <translation>S2 和 S3 提交了 1.1，S1 错过了它。S2 没有运行，S1 和 S3 启动。leader 先让所有服务器的历史与自己一致，然后才发 UPTODATE。在这里它完全不发送历史。</translation>
+        <translation>S2 和 S3 提交了 1.1，S1 错过了它。S2 没有运行，S1 和 S3 启动。leader 本应先同步数据，再发 UPTODATE，这里却完全不同步。</translation>
     </message>
     <message>
         <source>S1 is serving clients, but it has never seen 1.1. Next, C1 opens a session on S3 (transaction 2.1). What will S1&apos;s history look like afterward?</source>
-        <translation>S1 为客户端提供服务，但它从没见过 1.1。现在 C1 连接 S3：创建会话的事务将是 2.1。那时 S1 的历史会是什么样？</translation>
+        <translation>S1 为客户端提供服务，但它从没见过 1.1。现在 C1 连接 S3：创建会话的事务将是 2.1。那时 S1 的日志会是什么样？</translation>
     </message>
     <message>
         <source>S1 has applied 2.1 but skipped 1.1. No other server has that history, and S1&apos;s tree will never be correct again. To prevent this, the leader sends DIFF, TRUNC, or SNAP before UPTODATE.</source>
-        <translation>S1 没有应用 1.1 就应用了 2.1：没有别的服务器有这样的历史，S1 的树再也不会正确。DIFF、TRUNC 或 SNAP 在 UPTODATE 之前到来，就是为了防止这种情况。</translation>
+        <translation>S1 跳过 1.1，直接应用了 2.1，数据从此与其他服务器不一致。先用 DIFF、TRUNC 或 SNAP 同步，再发 UPTODATE，就是为了防止这种情况。</translation>
     </message>
     <message>
         <source>All servers have committed 1.1. The old leader, S3, proposed 1.2 but crashed before any follower received it. So 1.2 is only on S3&apos;s disk and was never committed. Now S1 and S2 start without S3.</source>
-        <translation>所有服务器都提交了 1.1。之后 leader S3 提议了 1.2，还没送达任何服务器就崩溃了：除了它自己的磁盘，哪里都没有 1.2，也没有谁提交过它。S1 和 S2 启动，S3 不在。</translation>
+        <translation>所有服务器都提交了 1.1。之后 leader S3 提议了 1.2，还没送达任何服务器就崩溃了：1.2 只在 S3 的磁盘上，从未提交。S1 和 S2 启动，S3 仍停机。</translation>
     </message>
     <message>
         <source>S2 has been elected and has never heard of 1.2. Now S3 comes back with 1.2 in its log. What should S2 send to S3?</source>
-        <translation>S2 当选了，它从没听说过 1.2。现在 S3 回来，日志里带着 1.2。S2 该怎么应答？</translation>
+        <translation>S2 当选了，它从未收到过 1.2。现在 S3 回来，日志里带着 1.2。S2 该怎么应答？</translation>
     </message>
     <message>
         <source>S2 should send TRUNC 1.1. In this run, it sends an empty DIFF instead, so S3 keeps its whole log. NEWLEADER comes next.</source>
-        <translation>正确的应答是 TRUNC 1.1。在这里 S2 发的却是空的 DIFF，所以 S3 保留了整个日志。接下来是 NEWLEADER。</translation>
+        <translation>正确的应答是 TRUNC 1.1。规则关闭后，S2 发的却是空的 DIFF，所以 S3 保留了整个日志。接下来是 NEWLEADER。</translation>
     </message>
     <message>
         <source>S3 has accepted NEWLEADER with 1.2 still in its history. Clients of S3 will see the result of 1.2, but no other client ever will. TRUNC ensures that a follower&apos;s history is a prefix of the leader&apos;s.</source>
-        <translation>S3 的历史里带着 1.2，却接受了 NEWLEADER。S3 一开始服务，它的客户端就会看到 1.2 的结果；其他人永远看不到。有了 TRUNC，follower 的历史才是 leader 历史的开头部分。</translation>
+        <translation>S3 的日志里还留着 1.2，却接受了 NEWLEADER。S3 一开始服务，它的客户端就能读到 1.2 的结果，别的客户端却永远读不到。有了 TRUNC，follower 的日志才一定是 leader 日志的前缀。</translation>
     </message>
     <message>
         <source>S1 and S2 have committed 1.2, but S3 missed it. S2 is down. S1 and S3 form a quorum and have 21 s to elect a leader. In this run, votes are compared only by server id.</source>
-        <translation>S1 和 S2 提交了 1.2，S3 错过了。S2 没有运行；S1 和 S3 已过半，有 21 秒时间从中选出一台。在这里，投票只比较 id。</translation>
+        <translation>S1 和 S2 提交了 1.2，S3 错过了。S2 没有运行；S1 和 S3 已过半，要在 21 秒内选出 leader。规则关闭后，投票只比较 myid。</translation>
     </message>
     <message>
         <source>S3 has been elected. Before S3 can serve clients, S1 must report its last zxid, which is 1.2. Can S1 follow a leader whose history is older than its own?</source>
-        <translation>S3 当选了。在它提供服务之前，S1 要报出自己的历史到哪里：到 1.2。S1 能跟随一个知道得更少的 leader 吗？</translation>
+        <translation>S3 当选了。开始服务之前，S1 要报告自己的日志到 1.2。S1 能跟随一个数据比自己旧的 leader 吗？</translation>
     </message>
     <message>
         <source>No. A leader refuses a follower that is ahead of it. Thanks to this second line of defense, nothing is lost. But S3 now has no followers and must wait for initLimit to expire. Who will win the next election?</source>
-        <translation>不能：leader 拒绝比自己知道得更多的 follower。这是第二道防线，所以什么也没丢。但 S3 要独自等到 initLimit 结束。下一次选举谁会胜出？</translation>
+        <translation>不能：leader 会拒绝数据比自己新的 follower。这是第二道防线，所以什么也没丢。但 S3 要独自等到 initLimit 结束。下一次选举谁会胜出？</translation>
     </message>
     <message>
         <source>S3 won again. Both servers are healthy and can reach each other. Will they ever have a working leader?</source>
-        <translation>又是 S3。两台服务器都正常，也能互相连通。它们会有一个提供服务的 leader 吗？</translation>
+        <translation>又是 S3。两台服务器都正常，也能互相连通。它们最终能选出可用的 leader 吗？</translation>
     </message>
     <message>
         <source>S2 is the leader of epoch 2. Next, C1 connects to S2 and opens a session (transaction 2.1).</source>
@@ -12148,7 +12148,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2&apos;s history is 1.1 followed by 2.1. Neither running server has heard of 1.2. Now S3 comes back and reports 1.2 as its last zxid. What should S2 send to S3?</source>
-        <translation>S2 的历史是 1.1、2.1：这里没有谁听说过 1.2。现在 S3 回来，报出 1.2。S2 该发什么给它？</translation>
+        <translation>S2 的日志是 1.1、2.1，没有 1.2。现在 S3 回来，报告自己到 1.2。S2 该发什么？</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t have 1.2, so S3 had to drop it. TRUNC can&apos;t cross epochs, so S2 sent a snapshot (SNAP). S3&apos;s log still contains 1.2, but replay starts after the snapshot. Versions 3.3.4 and 3.4.0 added this check, and 3.5 added the SNAP.</source>
@@ -12156,11 +12156,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. A zxid is an epoch plus a 32-bit counter, but here the counter stops at 3. Next, C1 and C2 open sessions (transactions 1.1 and 1.2).</source>
-        <translation>同一段历史，没有这个缺陷。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 连接上来：创建会话的事务将是 1.1 和 1.2。</translation>
+        <translation>同样的经过，但没有这个缺陷。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 发起连接，创建会话的事务将是 1.1 和 1.2。</translation>
     </message>
     <message>
         <source>Next, C1 sends a write. It would get zxid 1.3, the last one available. What will the leader do?</source>
-        <translation>C1 写一次。它的 zxid 本来会是 1.3，最后一个编号。leader 会怎么做？</translation>
+        <translation>C1 写一次。按顺序 zxid 应是 1.3，即最后一个编号。leader 会怎么做？</translation>
     </message>
     <message>
         <source>A leader never uses the last zxid. S3 stepped down instead, and epoch 2 began with the counter reset to 0. C1 got a connection loss error, as in any leader change. Next, C1 and C2 each send a write.</source>
@@ -12168,7 +12168,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The new leader chose epoch 3, which has never been used. Next, C2 sends a write.</source>
-        <translation>epoch 3，谁也没有用过。C2 写一次。</translation>
+        <translation>新的 epoch 是 3，此前没有用过。C2 写一次。</translation>
     </message>
     <message>
         <source>No zxid was used twice. The fix (3.3.5, 3.4.4, 3.5.0) is simple: step down before the counter runs out.</source>
@@ -12176,27 +12176,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: servers stopped working after four billion writes in one epoch. A zxid is an epoch plus a 32-bit counter, but here the counter stops at 3. Next, C1 and C2 open sessions (transactions 1.1 and 1.2).</source>
-        <translation>当时发生了什么：在一个 epoch 里写了四十多亿次之后，服务器不再提供服务。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 连接上来：创建会话的事务将是 1.1 和 1.2。</translation>
+        <translation>故障现象：在一个 epoch 里写了四十多亿次之后，服务器不再提供服务。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 发起连接，创建会话的事务将是 1.1 和 1.2。</translation>
     </message>
     <message>
         <source>Next, C1 sends a write. It will get zxid 1.3, the last one available.</source>
-        <translation>C1 写一次。它的 zxid 将是 1.3，最后一个编号。</translation>
+        <translation>C1 写一次。zxid 将是 1.3，即最后一个编号。</translation>
     </message>
     <message>
         <source>The new leader chose epoch 2, so its first transaction will be 2.1, a zxid that is already in use. Next, C2 sends a write.</source>
-        <translation>epoch 2。所以它的第一个事务将是 2.1，这个编号已经用过了。C2 写一次。</translation>
+        <translation>是 epoch 2。所以新 leader 的第一个事务将是 2.1，而这个编号已经用过了。C2 写一次。</translation>
     </message>
     <message>
         <source>Two different writes now share zxid 2.1, so PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter runs out, and an election starts a new epoch.</source>
-        <translation>2.1 被第二次用出，分给了另一个写入：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
+        <translation>2.1 又分配给了另一个事务：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
-        <translation>同一段历史，没有这个缺陷。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 has joined and has /alive, too. Now S1 loses power. While S1 is down, C1 will close its session. That transaction, 1.3, will delete /alive.</source>
-        <translation>S1 加入了，也有了 /alive。现在 S1 断电。它不在的时候，C1 关闭会话；关闭将是 1.3，/alive 随之而去。</translation>
+        <translation>S1 加入了，也有了 /alive。现在 S1 断电。S1 停机期间，C1 将关闭会话（事务 1.3），/alive 随之删除。</translation>
     </message>
     <message>
         <source>S1&apos;s last zxid is still 1.2, and S1 will report that when it rejoins. What will the leader send?</source>
@@ -12204,43 +12204,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader sent 1.3 again, and /alive is gone. Now S2 is cut off, leaving S1 as the only follower. Next, C2 opens a session (transaction 1.4).</source>
-        <translation>又发了一遍 1.3；/alive 没有了。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 连接上来：创建会话的事务将是 1.4。</translation>
+        <translation>leader 重发了 1.3，/alive 被删除。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 发起连接，创建会话的事务将是 1.4。</translation>
     </message>
     <message>
         <source>S1 and S3 have the same history. Now S2 comes back.</source>
-        <translation>S1 和 S3 的历史相同。现在 S2 回来。</translation>
+        <translation>S1 和 S3 的日志相同。现在 S2 回来。</translation>
     </message>
     <message>
         <source>All three servers agree. The fix (3.4.11, 3.5.4, 3.6.0): a follower updates its last zxid only when a transaction actually arrives, not when it reads the DIFF header.</source>
-        <translation>三台一致。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不改变任何东西；最后的 zxid 随每个真正到达的事务前移。</translation>
+        <translation>三台一致。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不再改变状态；真正收到事务后才更新最后的 zxid。</translation>
     </message>
     <message>
         <source>The symptom: an ephemeral znode remained on one server long after its session had ended. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
-        <translation>当时发生了什么：会话早已结束，它的临时节点却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>故障现象：会话早已结束，它的临时节点却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 read 1.3 from the DIFF header and recorded it as its last zxid, but the transaction itself never arrived. Now S1 rejoins. What will the leader send?</source>
-        <translation>因为 DIFF 这么说，S1 已把 1.3 记作自己最后的 zxid。1.3 本身并没有到它手里。S1 再次加入。leader 会发什么？</translation>
+        <translation>S1 仅凭 DIFF 的包头，就把 1.3 记作了自己最后的 zxid，其实并没有收到 1.3。S1 再次加入，leader 会发什么？</translation>
     </message>
     <message>
         <source>No. Nothing repairs the gap, so /alive stays on S1. The fix (3.4.11, 3.5.4, 3.6.0): a follower updates its last zxid only when a transaction actually arrives, not when it reads the DIFF header.</source>
-        <translation>不会：没有什么能修好它，/alive 一直留在 S1 上。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不改变任何东西；最后的 zxid 随每个真正到达的事务前移。</translation>
+        <translation>不会：这种不一致无法自行恢复，/alive 一直留在 S1 上。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不再改变状态；真正收到事务后才更新最后的 zxid。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同一段历史，没有这个缺陷。S2 和 S3 启动。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>S3&apos;s log ends at 1.2, but it has applied only 1.1 to its tree. Now S2 restarts, S1 starts, and the two form a quorum. Neither has heard of 1.2.</source>
-        <translation>S3 的日志到 1.2，树只到 1.1。S2 重新启动，S1 也来了：它们已过半，却从没听说过 1.2。</translation>
+        <translation>S3 的日志到 1.2，树只到 1.1。S2 重新启动，S1 也来了：它们已过半，却从未收到过 1.2。</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t know about 1.2, so it replaced S3&apos;s tree with a snapshot (SNAP) taken at 2.1. But S3&apos;s log file still contains 1.2. Will that write reappear when S3 restarts?</source>
-        <translation>S2 不认识 1.2，于是用 2.1 的快照（SNAP）全部换掉。S3 的日志文件里还留着 1.2。S3 重新启动时，它会回来吗？</translation>
+        <translation>S2 没有 1.2，于是用 2.1 的快照（SNAP）替换了 S3 的全部数据。S3 的日志文件里还留着 1.2。S3 重启后，1.2 会再出现吗？</translation>
     </message>
     <message>
         <source>The symptom: a znode that was never committed reappeared on one of three servers. Next, S2 and S3 start, and C1 opens a session (transaction 1.1).</source>
-        <translation>当时发生了什么：一个从未提交过的 znode 又回来了，而且只在三台服务器中的一台上。S2 和 S3 启动。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>故障现象：一个从未提交过的 znode 又回来了，而且只在三台服务器中的一台上。S2 和 S3 启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>S2 sent a DIFF with everything after 1.1. All the trees match, but 1.2 was never truncated from S3&apos;s log. Now S3 restarts.</source>
@@ -12248,19 +12248,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has replayed its log, including 1.2, which its leader doesn&apos;t have. This violates processConsistency. The fix (3.4.12, 3.5.4, 3.6.0): a server that stops leading or following applies the rest of its log to its tree before it votes.</source>
-        <translation>S3 重放了日志，1.2 也跟着重放了。它跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
+        <translation>S3 重放了日志，1.2 也跟着重放了。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S1 and S3 start, and C1 writes /a = 1 (transaction 1.2).</source>
-        <translation>同一段历史，没有这个缺陷。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
+        <translation>同样的经过，但没有这个缺陷。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
     </message>
     <message>
         <source>S3 is the leader, S1 is a follower, and /a = 1 is committed. Now S2 starts with an empty disk, so it will need a snapshot.</source>
-        <translation>S3 是 leader，S1 跟随它，/a = 1 已提交。现在 S2 从空白启动，需要一份快照。</translation>
+        <translation>S3 是 leader，S1 跟随它，/a = 1 已提交。现在 S2 从空磁盘启动，需要一份快照。</translation>
     </message>
     <message>
         <source>S2 still has /a = 3. Next, there is one more write, 1.5.</source>
-        <translation>S2 仍然是 /a = 3。现在来了下一次写 1.5。</translation>
+        <translation>S2 仍然是 /a = 3。接下来是新的事务 1.5。</translation>
     </message>
     <message>
         <source>All three servers agree. The fix (3.5.5, 3.6.0) changes the order: the leader takes and sends the snapshot before it queues NEWLEADER.</source>
@@ -12268,15 +12268,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a follower that had caught up from a snapshot kept an old value, and nothing ever corrected it. Next, S1 and S3 start, and C1 writes /a = 1 (transaction 1.2).</source>
-        <translation>当时发生了什么：一台靠快照回来的 follower 一直用着旧值，没有什么纠正过它。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
+        <translation>故障现象：一台靠快照回来的 follower 一直用着旧值，始终没有得到纠正。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
     </message>
     <message>
         <source>S3 will queue three things for S2: /a = 2 (1.3), NEWLEADER, and /a = 3 (1.4). Only then will S3 take the snapshot, which it sends ahead of the queue. Which value will S2 end up with?</source>
-        <translation>S3 将为 S2 排入队列：/a = 2（1.3）、NEWLEADER、/a = 3（1.4）。到那时它才读取树，并抢在这一切之前发走。S2 会得到哪个值？</translation>
+        <translation>S3 将依次把 /a = 2（1.3）、NEWLEADER、/a = 3（1.4）放入 S2 的队列，然后才生成快照，而快照会抢在最前面发出。S2 最终是哪个值？</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Only S3 has 1.2, the last write of an earlier leader. Each disk write takes 100 ms. Now S1 and S3 start. When is it safe for S3 to serve clients?</source>
-        <translation>同一段历史，没有这个缺陷：只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。磁盘写一次要 100 毫秒。S3 什么时候才可以提供服务？</translation>
+        <translation>同样的经过，但没有这个缺陷：只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。磁盘写一次要 100 毫秒。S3 什么时候才可以提供服务？</translation>
     </message>
     <message>
         <source>S3 is cut off, and S1 lost power before 1.2 reached its disk. Now S1 restarts, S2 starts, and the two form a quorum. Neither has 1.2. What will happen to that write?</source>
@@ -12284,11 +12284,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 and S2 have elected S2, which doesn&apos;t have 1.2. That is safe, because no client ever saw 1.2. Now S3 comes back with 1.2 still in its log.</source>
-        <translation>S1 和 S2 选出了没有 1.2 的 S2。什么也没丢：1.2 从没有给谁看过。现在 S3 带着 1.2 回来。</translation>
+        <translation>S1 和 S2 选出了没有 1.2 的 S2。什么也没丢：从没有客户端读到过 1.2。现在 S3 带着 1.2 回来。</translation>
     </message>
     <message>
         <source>S3 has dropped 1.2, and all three servers agree. The fix (3.5.10, 3.6.3, 3.7.0; completed in 3.8.5 and 3.9.2): write to disk, then acknowledge NEWLEADER. Until 3.9.3, clients could still see an incomplete tree (ZOOKEEPER-3023), but no data was lost.</source>
-        <translation>S3 丢掉了 1.2，三台一致。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；单凭这一点不会丢失什么。</translation>
+        <translation>S3 丢掉了 1.2，三台一致。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；仅此一点不会丢数据。</translation>
     </message>
     <message>
         <source>S1 acknowledged NEWLEADER while 1.2 was only in memory (ZOOKEEPER-3911). So S3 believes that a quorum has 1.2 and lets clients read /t-1-2. S1 is also serving clients, although its tree doesn&apos;t have 1.2 yet (ZOOKEEPER-3023).</source>
@@ -12296,15 +12296,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is the leader, but it is missing data that clients could read on the old leader. This violates leaderLogCompleteness. Now S3 comes back with 1.2 still in its log.</source>
-        <translation>S1 当了 leader，却没有旧 leader 已经提供过的东西：leaderLogCompleteness 被违反。现在 S3 带着 1.2 回来。</translation>
+        <translation>S1 当了 leader，却缺少客户端已从旧 leader 读到的数据：leaderLogCompleteness 被违反。现在 S3 带着 1.2 回来。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now S1 and S2 start. S3 will join them later.</source>
-        <translation>同一段历史，没有这个缺陷。S1 和 S2 启动；S3 随后加入。</translation>
+        <translation>同样的经过，但没有这个缺陷。S1 和 S2 启动；S3 随后加入。</translation>
     </message>
     <message>
         <source>From now on, C1 writes nonstop, and each disk write takes a second, so there is always an uncommitted proposal. S3 joins and has 5 s to catch up with the others. Will it make it?</source>
-        <translation>现在 C1 不停地写，磁盘每写一次要一秒：总有一次写已经提议、还没有提交。S3 加入，有 5 秒时间赶上别人。它赶得上吗？</translation>
+        <translation>现在 C1 不停地写，磁盘每写一次要一秒：总有一次写入已经提议、还没有提交。S3 加入，要在 5 秒内追上进度，来得及吗？</translation>
     </message>
     <message>
         <source>All three servers have the same tree. The fix (3.9.3): committed transactions are kept separate from pending ones.</source>
@@ -12312,7 +12312,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server couldn&apos;t rejoin a busy ensemble. As long as clients kept writing, every attempt ended in a NullPointerException. Now S1 and S2 start. S3 will join them later.</source>
-        <translation>当时发生了什么：一台服务器回不到忙碌的集群里。它加入，遇到空指针失败，再加入，客户端写多久就反复多久。S1 和 S2 启动；S3 随后加入。</translation>
+        <translation>故障现象：一台服务器无法重新加入繁忙的集群，每次都因空指针异常而失败，直到客户端停止写入。S1 和 S2 启动；S3 随后加入。</translation>
     </message>
     <message>
         <source>S3 joined only after the client stopped writing. The bug is still in 3.8.6, the latest 3.8 release. The fix (3.9.3): committed and pending transactions are kept separate, and an early COMMIT is set aside.</source>
@@ -12320,11 +12320,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>同一段历史，没有这个缺陷。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；创建会话的事务将是 2.1。</translation>
+        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
     </message>
     <message>
         <source>S1 is still writing 2.1. The new epoch can&apos;t be written yet, so S1&apos;s disk has epoch 1. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 还在写 2.1，它的磁盘上仍是 epoch 1：新 epoch 的编号要等。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 还在写 2.1，磁盘上仍是 epoch 1，新的 epoch 要等这之后才写。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S1 lost 2.1 in the power failure, and S3 is cut off. S1&apos;s disk has epoch 1 and zxid 1.1. S2&apos;s disk has epoch 2 and zxid 2.1. Now S1 and S2 start. Which one will become the leader?</source>
@@ -12340,7 +12340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server that was missing a committed write became the leader and made the others truncate that write. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>当时发生了什么：一台从未有过某次已提交写入的服务器当上了 leader，让其他服务器截掉了它。三台都有 1.1。S1 不运行。接下来 S2 和 S3 启动，C1 创建会话（事务 2.1）。</translation>
+        <translation>故障现象：一台缺少已提交事务的服务器当上了 leader，并让其他服务器截掉了这个事务。三台都有 1.1。S1 不运行。接下来 S2 和 S3 启动，C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S1 lost 2.1 in the power failure, and S3 is cut off. S1&apos;s disk has epoch 3 and zxid 1.1. S2&apos;s disk has epoch 2 and zxid 2.1. Now S1 and S2 start. Which one will become the leader?</source>
@@ -12352,19 +12352,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. A server&apos;s currentEpoch implies that it has that epoch&apos;s history. The fix (3.8.5, 3.9.2): write the leader&apos;s transactions first, then write currentEpoch, and only then acknowledge NEWLEADER.</source>
-        <translation>S3 也丢掉了 2.1。当前 epoch 是为属于它的历史作担保的。修复（3.8.5、3.9.2）：先写 leader 发来的事务，再写 currentEpoch，然后确认 NEWLEADER。</translation>
+        <translation>S3 也丢掉了 2.1。写下 currentEpoch，就等于声明自己已有这个 epoch 同步来的全部事务。修复（3.8.5、3.9.2）：先写 leader 发来的事务，再写 currentEpoch，然后确认 NEWLEADER。</translation>
     </message>
     <message>
         <source>S3 has dropped 1.2, and all three servers agree. The fix (3.8.5, 3.9.2): NEWLEADER is acknowledged when the fsync completes, not when the write is queued.</source>
-        <translation>S3 丢掉了 1.2，三台一致。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是下令写盘时。</translation>
+        <translation>S3 丢掉了 1.2，三台一致。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是刚发起写盘时。</translation>
     </message>
     <message>
         <source>The fix for ZOOKEEPER-3911 handed transactions to the logging thread but didn&apos;t wait for them to be written. Only S3 has 1.2, the last write of an earlier leader. Each disk write takes 100 ms. Now S1 and S3 start.</source>
-        <translation>当时发生了什么：ZOOKEEPER-3911 的修复把事务交给写日志的线程，却没有等它写完。只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。磁盘写一次要 100 毫秒。</translation>
+        <translation>故障现象：ZOOKEEPER-3911 的修复把事务交给写日志的线程，却没有等它写完。只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。磁盘写一次要 100 毫秒。</translation>
     </message>
     <message>
         <source>S1 queued the disk write for 1.2 and acknowledged NEWLEADER right away. So S3 believes that a quorum has 1.2 and lets clients read /t-1-2, the znode that 1.2 created. But S1&apos;s disk write hasn&apos;t finished.</source>
-        <translation>S1 下令写 1.2，马上就确认了 NEWLEADER。于是 S3 以为过半服务器都有 1.2，开始服务：客户端在它那里读得到 1.2 创建的 /t-1-2。可 S1 的磁盘还在写。</translation>
+        <translation>S1 刚开始写 1.2，就确认了 NEWLEADER。于是 S3 以为过半服务器都有 1.2，开始服务：客户端已能从 S3 读到 1.2 创建的 /t-1-2。可 S1 的磁盘还在写。</translation>
     </message>
     <message>
         <source>S1 is following S3. Next, S3 sends 1.2 and NEWLEADER. Which of the two must S1 acknowledge first?</source>
@@ -12372,7 +12372,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 wrote 1.2 to disk and acknowledged NEWLEADER first. It sent the ACK for 1.2 only after UPTODATE. S3 is the established leader and is serving C1. Will it stay that way?</source>
-        <translation>S1 写下 1.2，确认了 NEWLEADER；1.2 本身在 UPTODATE 之后才确认。S3 正式就任，C1 得到服务。会一直这样吗？</translation>
+        <translation>S1 写下 1.2，确认了 NEWLEADER；1.2 本身在 UPTODATE 之后才确认。S3 正式上任，C1 也连上了。会一直这样吗？</translation>
     </message>
     <message>
         <source>Yes. The fix (3.8.5, 3.9.2): a single thread writes the log and sends the ACKs, starting with the ACK for NEWLEADER.</source>
@@ -12380,7 +12380,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is following S3. Next, S3 sends 1.2 and NEWLEADER. On S1, one thread logs and acknowledges 1.2 while another acknowledges NEWLEADER. In this run, the first thread is faster. Does that matter?</source>
-        <translation>S1 跟随 S3，S3 会把 1.2 和 NEWLEADER 发给它。S1 里面有两个线程在工作：一个写日志并确认 1.2，另一个确认 NEWLEADER。这里第一个更快。这要紧吗？</translation>
+        <translation>S1 跟随 S3，S3 会把 1.2 和 NEWLEADER 发给它。S1 里面有两个线程在工作：一个写日志并确认 1.2，另一个确认 NEWLEADER。这里第一个更快。会有问题吗？</translation>
     </message>
     <message>
         <source>Until initLimit (20 s) expired. On the second attempt, S1 already had 1.2, so it had no other ACK to send. S3 is now serving clients. The fix (3.8.5, 3.9.2): one thread sends all ACKs, starting with the NEWLEADER ACK.</source>
@@ -12388,23 +12388,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All three servers have 2.1. The fix (3.8.5, 3.9.2): one thread writes the log, writes currentEpoch, acknowledges NEWLEADER, and, after UPTODATE, acknowledges the transactions. The five “Join order” demos reorder these steps.</source>
-        <translation>三台都有 2.1。修复（3.8.5、3.9.2）：加入的线程自己写日志，再写 currentEpoch，再确认 NEWLEADER，事务则在 UPTODATE 之后确认。缺陷演示里有这四步的五种顺序。</translation>
+        <translation>三台都有 2.1。修复（3.8.5、3.9.2）：负责同步的线程自己写日志，再写 currentEpoch，再确认 NEWLEADER，事务则在 UPTODATE 之后确认。缺陷演示里有这四步的五种顺序。</translation>
     </message>
     <message>
         <source>The symptom: transactions reported to clients as successful were gone after two restarts. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>当时发生了什么：客户端已经得到应答的事务，两次重启之后没有了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；创建会话的事务将是 2.1。</translation>
+        <translation>故障现象：客户端已经得到应答的事务，两次重启之后没有了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
     </message>
     <message>
         <source>S3 is the leader of epoch 3 and is serving clients. S1&apos;s disk has epoch 3, but 2.1 isn&apos;t there yet. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S3 在 epoch 3 里正式就任并开始服务。S1 的磁盘上是 epoch 3，2.1 还没有写进去。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S3 在 epoch 3 里正式上任并开始服务。S1 的磁盘上是 epoch 3，2.1 还没有写进去。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. The fix (3.8.5, 3.9.2): one thread writes the log, writes currentEpoch, acknowledges NEWLEADER, and, after UPTODATE, acknowledges the transactions. The five “Join order” demos reorder these steps.</source>
-        <translation>S3 也丢掉了 2.1。修复（3.8.5、3.9.2）：加入的线程自己写日志，再写 currentEpoch，再确认 NEWLEADER，事务则在 UPTODATE 之后确认。缺陷演示里有这四步的五种顺序。</translation>
+        <translation>S3 也丢掉了 2.1。修复（3.8.5、3.9.2）：负责同步的线程自己写日志，再写 currentEpoch，再确认 NEWLEADER，事务则在 UPTODATE 之后确认。缺陷演示里有这四步的五种顺序。</translation>
     </message>
     <message>
         <source>Joining a leader takes four steps, and each of these five demos runs them in a different order. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>加入的服务器要走四步。五个演示用同一个场景，各试一种顺序。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；创建会话的事务将是 2.1。</translation>
+        <translation>服务器同步时要走四步。五个演示用同一个场景，各试一种顺序。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. Here, S1 will write the epoch and acknowledge NEWLEADER but won&apos;t log 2.1 until UPTODATE. What can go wrong?</source>
@@ -12412,11 +12412,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 has sent its ACK, and S3 is the leader and is serving clients. But 2.1 isn&apos;t on S1&apos;s disk yet. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 已经确认，S3 正式就任并开始服务，2.1 还没有写进 S1 的磁盘。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 已经确认，S3 正式上任并开始服务，2.1 还没有写进 S1 的磁盘。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>2.1 is gone from every server (ZOOKEEPER-3911). By writing the epoch and sending the ACK, S1 vouched for a history that wasn&apos;t on its disk.</source>
-        <translation>所有服务器上都没有 2.1 了（ZOOKEEPER-3911）。S1 用 epoch 和 ACK 为一段不在自己磁盘上的历史作了担保。</translation>
+        <translation>所有服务器上都没有 2.1 了（ZOOKEEPER-3911）。S1 写下 epoch、发出 ACK，等于声明已保存了这些事务，其实它们还没落盘。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. This time, S1 will write the epoch, queue the disk write for 2.1, and acknowledge NEWLEADER without waiting. What can go wrong?</source>
@@ -12424,31 +12424,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 has sent its ACK, and S3 is the leader and is serving clients. But S1 is still writing 2.1 to disk. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 已经确认，S3 正式就任并开始服务，2.1 还在写往 S1 磁盘的路上。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 已经确认，S3 正式上任并开始服务，2.1 在 S1 上还没落盘。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>2.1 is gone from every server (ZOOKEEPER-4785, ZOOKEEPER-4646). Versions 3.5.10, 3.6.3, and 3.7.0 started the disk write before sending the ACK but didn&apos;t wait for it to finish.</source>
-        <translation>到处都没有 2.1 了（ZOOKEEPER-4785、ZOOKEEPER-4646）。3.5.10、3.6.3 和 3.7.0 把写盘挪到了确认之前，却没有等它写完。</translation>
+        <translation>所有服务器上都没有 2.1 了（ZOOKEEPER-4785、ZOOKEEPER-4646）。3.5.10、3.6.3 和 3.7.0 把写盘挪到了确认之前，却没有等它写完。</translation>
     </message>
     <message>
         <source>Join order 3 of 5 (one race in 3.8.4, isolated): epoch, log write, ACK</source>
-        <translation>加入的顺序，五种之三（3.8.4 的竞态之一，单独拿出来看）：epoch、落盘、ACK</translation>
+        <translation>同步的步骤顺序之三（3.8.4 的竞态之一，单独拿出来看）：epoch、落盘、ACK</translation>
     </message>
     <message>
         <source>S1 hasn&apos;t sent its ACK, so there is no established leader, and no server is serving clients. But S1&apos;s disk already has epoch 3, and 2.1 isn&apos;t there yet. Now S1 loses power, and S3 is cut off.</source>
-        <translation>没有作过虚假的确认：没有 leader 正式就任，没有谁提供服务。可 S1 的磁盘上已经是 epoch 3，而 2.1 不在上面。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>这次没有过早的 ACK：没有 leader 正式上任，集群无法服务。可 S1 的磁盘上已经是 epoch 3，而 2.1 不在上面。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>2.1 is gone from every server (ZOOKEEPER-4643). Writing the epoch too early is enough to lose a write, even if no ACK is sent.</source>
-        <translation>所有服务器上都没有 2.1 了（ZOOKEEPER-4643）。即使没有发出任何 ACK，过早写入 epoch 也足以丢掉一次写。</translation>
+        <translation>所有服务器上都没有 2.1 了（ZOOKEEPER-4643）。即使没有发出任何 ACK，过早写入 epoch 也足以丢掉一次写入。</translation>
     </message>
     <message>
         <source>Join order 4 of 5 (another race in 3.8.4, isolated): log write, transaction ACK, NEWLEADER ACK</source>
-        <translation>加入的顺序，五种之四（3.8.4 的另一个竞态，单独拿出来看）：落盘、事务的 ACK、NEWLEADER 的 ACK</translation>
+        <translation>同步的步骤顺序之四（3.8.4 的另一个竞态，单独拿出来看）：落盘、事务的 ACK、NEWLEADER 的 ACK</translation>
     </message>
     <message>
         <source>S2 was elected. S1 sent its ACK for 2.1 first. S2 mistook that ACK for an invalid NEWLEADER ACK and is waiting for a valid one. A quorum is running, but no server is serving clients. How long will this last?</source>
-        <translation>S2 当选了。S1 写下 2.1，先于 NEWLEADER 确认了它；S2 把它当成错误的 NEWLEADER 确认，接着等下一个。已经过半，却没有 leader 正式就任，没有谁提供服务。这会持续多久？</translation>
+        <translation>S2 当选了。S1 写下 2.1，先于 NEWLEADER 确认了它；S2 把这个 ACK 误当成对 NEWLEADER 的确认，发现 zxid 不对，只好继续等。已经过半，却没有 leader 正式上任，集群无法服务。这会持续多久？</translation>
     </message>
     <message>
         <source>It lasted until initLimit (20 s) expired and a new election began. By then, S1 already had 2.1, so S2 is now serving clients. Next, S3 comes back.</source>
@@ -12460,11 +12460,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both servers have elected S3, but neither can reach it. A second round begins, and each server votes for itself. The delayed votes from the first round will arrive next. Should they count?</source>
-        <translation>两台都选了 S3，却谁也连不上它。于是第二轮开始，各投自己一票。随后第一轮的选票才会到达。它们该不该计入？</translation>
+        <translation>两台都选了 S3，却都连不上它，于是进入第二轮，各投自己一票。这之后，第一轮的选票才到达，该不该计入？</translation>
     </message>
     <message>
         <source>S3 was elected twice but never established itself as the leader, so clients get no service. This is why votes are compared by epoch first and zxid second: the winner must be a server that the others can follow.</source>
-        <translation>S3 两次都当选，却从没有 leader 正式就任，没有谁提供服务。所以先比较最新的 epoch，再比较最新的 zxid：选出一台别人能够跟随的服务器。</translation>
+        <translation>S3 两次当选，却始终无法上任，集群一直不能服务。所以选票要先比 epoch、再比 zxid，选出的服务器别人才能跟随。</translation>
     </message>
     <message>
         <source>Epochs are compared first, so S1 is the leader even though it lacks 2.1. S2 had to drop 2.1 after C1 was told that it succeeded. This violates committedLogDurability and leaderLogCompleteness. Later, S3 comes back.</source>
@@ -12480,11 +12480,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 sent a DIFF because it checked only that 1.2 lies between its oldest and newest zxids. So S3 keeps a write that its leader doesn&apos;t have, violating processConsistency and PrefixConsistency. The fix (3.3.4, 3.4.0): the leader looks for that exact zxid and, if it is missing, makes the learner drop it.</source>
-        <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只问到这里为止。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
+        <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只检查这一点。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
     </message>
     <message>
         <source>S3 had to drop 1.2, which clients could read. The fix (3.5.10, 3.6.3, 3.7.0; completed in 3.8.5 and 3.9.2): write to disk, then acknowledge NEWLEADER. Until 3.9.3, clients could still see an incomplete tree (ZOOKEEPER-3023), but no data was lost.</source>
-        <translation>S3 只得扔掉 1.2，而客户端先前在它那里读得到。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；单凭这一点不会丢失什么。</translation>
+        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；仅此一点不会丢数据。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. S1 will write 2.1 first, then the new epoch.</source>
@@ -12492,11 +12492,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. S1 will write the new epoch first, then 2.1. Does the order matter?</source>
-        <translation>2.1 已提交，C1 也已连上。现在 S2 断电，S3 失去过半支持。随后 S1 加入，收到 2.1 和 NEWLEADER。S1 会先写新的 epoch，再写 2.1。先后顺序要紧吗？</translation>
+        <translation>2.1 已提交，C1 也已连上。现在 S2 断电，S3 失去过半支持。随后 S1 加入，收到 2.1 和 NEWLEADER。S1 会先写新的 epoch，再写 2.1。这个顺序有问题吗？</translation>
     </message>
     <message>
         <source>S3 had to drop 1.2, which clients could already read. The fix (3.8.5, 3.9.2): NEWLEADER is acknowledged when the fsync completes, not when the write is queued. ZOOKEEPER-4785 reports another case of data loss in the same code.</source>
-        <translation>S3 只得扔掉 1.2，而客户端先前在它那里读得到。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是下令写盘时。ZOOKEEPER-4785 是同一段代码，因另一次丢失被第二次发现。</translation>
+        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是刚发起写盘时。ZOOKEEPER-4785 是同一段代码，因另一次丢失被第二次发现。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. S1 will write 2.1 to disk before it writes epoch 3 or sends its ACK.</source>
@@ -12508,27 +12508,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 is the leader and forms a quorum with S1. Now S3 is cut off. S1 restarts, S2 starts, and the two form a quorum without S3.</source>
-        <translation>S3 是 leader，它和 S1 已过半。现在 S3 被隔开。S1 重新启动，S2 也一起启动：没有 S3 也过半。</translation>
+        <translation>S3 是 leader，它和 S1 已过半。现在 S3 被隔开。S1 重新启动，S2 也一起启动：不算 S3 也已过半。</translation>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on both disks. Now S2 crashes. S3 will accept one more write, 1.2, before it notices that it has lost its quorum. Then S3 will be cut off.</source>
-        <translation>S3 是 leader，两块磁盘上都有 1.1。现在 S2 出故障。S3 还没发现自己失去过半支持，会再接受一次写：1.2。随后它的网络也断开。</translation>
+        <translation>S3 是 leader，两块磁盘上都有 1.1。现在 S2 出故障。S3 还没发现自己失去过半支持，会再接受一次写：1.2。随后 S3 的网络也断开。</translation>
     </message>
     <message>
         <source>S3 has been elected and has sent 1.2 to S1. Until 1.2 is on S1&apos;s disk, S1 won&apos;t acknowledge NEWLEADER, and S3 won&apos;t serve clients.</source>
-        <translation>S3 当选，发送了 1.2。S1 先写盘；写完之前 S1 不确认 NEWLEADER，S3 不为任何人服务。</translation>
+        <translation>S3 当选，发送了 1.2。S1 先写盘；写完之前 S1 不确认 NEWLEADER，S3 不对外服务。</translation>
     </message>
     <message>
         <source>S1&apos;s disk already has epoch 3, but 2.1 isn&apos;t there yet. S1 hasn&apos;t acknowledged NEWLEADER, and no server is serving clients. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 的磁盘上已经是 epoch 3，2.1 还没有写进去。S1 没有确认 NEWLEADER，没有谁提供服务。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 的磁盘上已经是 epoch 3，2.1 还没有写进去。S1 没有确认 NEWLEADER，集群无法服务。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S1 is still writing 2.1, and its disk still has epoch 1. S1 hasn&apos;t acknowledged NEWLEADER, so S3 isn&apos;t serving clients. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 还在写 2.1。它的磁盘上是 epoch 1，它没有确认 NEWLEADER，S3 不为任何人服务。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 还在写 2.1。它的磁盘上是 epoch 1，它没有确认 NEWLEADER，S3 不对外服务。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S1 is still writing 2.1 and hasn&apos;t acknowledged NEWLEADER, so there is no established leader. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 还在写 2.1，没有确认 NEWLEADER。没有 leader 正式就任。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 还在写 2.1，没有确认 NEWLEADER。没有 leader 正式上任。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S2 won because its epoch is newer. It sent 2.1 to S1, which wrote the transaction to disk before acknowledging NEWLEADER. Later, S3 comes back.</source>
@@ -12540,15 +12540,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two clients are connected to the same server, and all the disks are now slow. C1 sends a write, while C2 is idle. Both keep sending pings.</source>
-        <translation>同一台服务器的两个客户端。现在所有磁盘都很慢：C1 写入，C2 没有请求。两者都在发 ping。</translation>
+        <translation>两个客户端连着同一台服务器。现在所有磁盘都很慢：C1 在写入，C2 没有请求，两者都在发 ping。</translation>
     </message>
     <message>
         <source>Pings are queued per session, like any other request. C1&apos;s ping is stuck behind its write, while C2&apos;s pings get replies. What will C1 conclude about its server?</source>
-        <translation>ping 和别的请求一样属于它的会话：C1 的 ping 排在写请求后面等待，C2 的 ping 得到应答。C1 会怎样看待它的服务器？</translation>
+        <translation>ping 和同一会话的其他请求一起排队：C1 的 ping 堵在写请求后面，C2 的 ping 则有应答。C1 会认为服务器出了什么事？</translation>
     </message>
     <message>
         <source>C1 has heard nothing for two-thirds of its session timeout, so it gives up on a healthy server. Its write ends with CONNECTIONLOSS, which means that the outcome is unknown.</source>
-        <translation>C1 在会话超时时间的三分之二内什么也没有听到，于是放弃了一台运行正常的服务器。它的写入结果如何，它不知道：CONNECTIONLOSS。</translation>
+        <translation>C1 在三分之二的会话超时时间内没收到任何消息，于是放弃了一台正常的服务器。写入以 CONNECTIONLOSS 结束，结果未知。</translation>
     </message>
     <message>
         <source>A single server: what does a read wait for?</source>
@@ -12564,11 +12564,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 reconnects to S2 and looks for its UUID among the children. The create isn&apos;t committed yet, so C1 finds nothing and sends the create again. On the leader, this read would have waited for the first create.</source>
-        <translation>C1 连到 S2，在子节点中查找自己的 uuid。那次 create 已经提议，但还没有提交：什么也没有。于是 C1 再创建一次。如果连到 leader，这次查找就会排在第一次 create 后面等待。</translation>
+        <translation>C1 连到 S2，在子节点中查找自己的 uuid。那次 create 已提议但还没提交，所以没找到，于是 C1 再创建一次。如果连的是 leader，这次查找就会排在第一次 create 后面等待。</translation>
     </message>
     <message>
         <source>Within two minutes, the Eureka servers on each side will evict the instances they no longer hear from, and the two lists will differ. Self-preservation is disabled here. By default, both sides would keep every instance.</source>
-        <translation>两分钟后，Eureka 的每一侧都会忘掉不向那里续约的实例：两个不一致的注册表，各自作答。这需要像这里一样关闭自我保护；默认情况下两边都会保留一切。</translation>
+        <translation>两分钟后，Eureka 两侧都剔除了没向本侧续约的实例，两份注册表不再一致，却都照常应答。前提是像这里一样关闭自我保护；默认情况下两侧都会保留所有实例。</translation>
     </message>
     <message>
         <source>ack-outlives-trunc fixed: a write is committed only after a quorum has it</source>
@@ -12576,11 +12576,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同一段历史，没有这个缺陷。所有服务器启动。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>同样的经过，但没有这个缺陷。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on every disk. From now on, a disk write takes 200 ms on S3 and a full second on S1. Next, C1 creates /x (transaction 1.2).</source>
-        <translation>S3 是 leader，1.1 在所有磁盘上。从现在起，S3 的磁盘每次写要 200 毫秒，S1 的要 1 秒。C1 创建 /x：1.2。</translation>
+        <translation>S3 是 leader，1.1 在所有磁盘上。从现在起，S3 的磁盘每次写要 200 毫秒，S1 的要 1 秒。C1 创建 /x（1.2）。</translation>
     </message>
     <message>
         <source>S2 has acknowledged 1.2, but S1 and S3 are still writing it. Next, S2 disconnects and rejoins with a slow disk. S3 will tell S2 to truncate 1.2 and will then resend the proposal. Will the old ACK still count?</source>
@@ -12588,15 +12588,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No. S3 discarded the old ACK and waited for a second disk before it committed 1.2 and replied to C1. Now all three servers lose power, and then S1 and S2 restart.</source>
-        <translation>不算：S3 收回了它。所以 S3 只能等另一块磁盘写完，然后才提交 1.2 并应答 C1。现在全部断电；S1 和 S2 启动。</translation>
+        <translation>不算：S3 已把这个 ACK 作废。所以 S3 只能等另一块磁盘写完，然后才提交 1.2 并应答 C1。现在全部断电；S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>Both servers have 1.2. Now S3 comes back.</source>
-        <translation>它们有 1.2。现在 S3 回来。</translation>
+        <translation>这两台都有 1.2。现在 S3 回来。</translation>
     </message>
     <message>
         <source>All three servers have the write. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>三台都有它。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>三台都有这次写入。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
     </message>
     <message>
         <source>ack-outlives-trunc in 3.8.6: a write that is on only one disk is committed and then lost</source>
@@ -12604,7 +12604,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The risk: a write that is on only one disk can be committed and then lost. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>可能发生什么：一次写只在一台服务器的磁盘上就被提交，然后丢失。所有服务器启动。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>可能的后果：一次写入只在一台服务器的磁盘上就被提交，然后丢失。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>Yes. The old ACK plus S3&apos;s own ACK formed a quorum, so S3 committed 1.2 and replied to C1. But 1.2 is only on S3&apos;s disk, because S2 is still rewriting it. Now all three servers lose power, and then S1 and S2 restart.</source>
@@ -12612,7 +12612,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Neither the new leader nor its follower has 1.2, so /x is lost. This violates leaderLogCompleteness. Now S3 comes back.</source>
-        <translation>它们一个当 leader，一个跟随，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 回来。</translation>
+        <translation>两台分别成为 leader 和 follower，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 had to truncate 1.2, too. ZooKeeper still has this bug as of 3.9.5.</source>
@@ -12624,11 +12624,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The transaction and the epoch are now on S1&apos;s disk. Next, S3 is cut off before UPTODATE arrives, and S2 comes back with epoch 2 and zxid 2.1. Which epoch and zxid will S1 put in its vote?</source>
-        <translation>两样都在 S1 的磁盘上了。UPTODATE 还没有到，S3 的网络就断了。S2 回来：epoch 2，还有 2.1。S1 会拿什么去投票？</translation>
+        <translation>新的 epoch 和 2.1 都已在 S1 上落盘。UPTODATE 还没有到，S3 的网络就断了。S2 回来：epoch 2，还有 2.1。S1 的选票上会写什么？</translation>
     </message>
     <message>
         <source>S1 voted with epoch 3 and zxid 2.1, because it reread its log when it stopped following. Now S3 comes back.</source>
-        <translation>拿 epoch 3 和 2.1：角色结束时，S1 重新读取了日志。现在 S3 回来。</translation>
+        <translation>写的是 epoch 3 和 2.1：角色结束时，S1 重新读取了日志。现在 S3 回来。</translation>
     </message>
     <message>
         <source>All three servers have 2.1. The fix (3.9.3): committed transactions are applied before the epoch is written.</source>
@@ -12640,11 +12640,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The risk: a write can be truncated even after it has reached two of three disks and the client has received a reply. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>可能发生什么：一次写已在三块磁盘中的两块上，客户端也得到了应答，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 连接上来；创建会话的事务将是 2.1。</translation>
+        <translation>可能的后果：一次写入已在三块磁盘中的两块上，客户端也得到了应答，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
     </message>
     <message>
         <source>S1 voted with epoch 3 and zxid 1.1: its tree didn&apos;t have 2.1 yet, and it never checked its log. S1 won with its newer epoch and made S2 truncate 2.1. This violates committedLogDurability. Now S3 comes back.</source>
-        <translation>拿 epoch 3 和 1.1：树上还没有 2.1，也没有谁去看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 回来。</translation>
+        <translation>写的是 epoch 3 和 1.1：2.1 还没应用到树上，而 S1 没有查看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. The fix (3.9.3): committed transactions are applied before the epoch is written.</source>
@@ -12656,11 +12656,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
-        <translation>同一段历史，没有这个缺陷。断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
+        <translation>同样的经过，但没有这个缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 has been elected. A new leader starts by writing a snapshot of its tree, and S3&apos;s snapshot includes 1.2. Next, both servers lose power before S1 hears about 1.2. Then S1 and S2 start.</source>
-        <translation>S3 当选。新 leader 先把自己的树写成快照，1.2 就在里面。S1 还没有听说 1.2，两台又都断电了。S1 和 S2 启动。</translation>
+        <translation>S3 当选。新 leader 先把自己的树写成快照，1.2 就在里面。S1 还没有收到 1.2，两台又都断电了。S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>Yes. S3 deleted the snapshot that contained data newer than 1.1 and loaded an older one. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
@@ -12672,11 +12672,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: an uncommitted write reappeared on one server even after it was truncated. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
-        <translation>当时发生了什么：一次从未提交过的写又回来了，只在三台服务器中的一台上，尽管它的 leader 让它截掉了这次写。断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
+        <translation>故障现象：一次从未提交过的写入又回来了，只在三台服务器中的一台上，尽管 leader 已要求这台服务器把它截掉。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
         <source>No. S3 truncated its log but then loaded its newest snapshot, which still contains 1.2. So S3 has a transaction that its leader doesn&apos;t have, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2846 fixed: every server has all the committed writes and no others</source>
@@ -12684,11 +12684,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
-        <translation>同一段历史，没有这个缺陷。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
+        <translation>同样的经过，但没有这个缺陷。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 is the leader. It doesn&apos;t know about transaction 1.2 in S3&apos;s log, so it has sent S3 a snapshot containing 1.1 and 2.1. Next, C1 opens a session on S2 (transaction 3.1).</source>
-        <translation>S2 是 leader。S3 有 1.2，而 S2 不知道它，所以 S2 发送了快照，里面是 1.1 和 2.1。C1 连接到 S2；创建会话的事务将是 3.1。</translation>
+        <translation>S2 是 leader。S3 有 1.2，而 S2 没有，所以 S2 发送了快照，里面是 1.1 和 2.1。C1 连接到 S2；创建会话的事务将是 3.1。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2846 in 3.8.6: a server gets an uncommitted write and misses a committed one</source>
@@ -12696,11 +12696,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server received a write that was never committed and missed one that was. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
-        <translation>当时发生了什么：一台服务器收到了从未提交过的一次写，却没有收到提交过的另一次。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
+        <translation>故障现象：一台服务器收到了从未提交过的一次写入，却没有收到提交过的另一次。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 found 1.2 and 3.1 but not 2.1, which came in the snapshot. So S1 applied the uncommitted 1.2 and will never see 2.1, violating PrefixConsistency. The bug is still unfixed in 3.9.5. Setting snapshotSizeFactor=-1 stops a leader from syncing from its log.</source>
-        <translation>S3 找到 1.2 和 3.1，却没有随快照来的 2.1。于是 S1 应用了未提交的 1.2，却永远见不到 2.1：PrefixConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会用日志同步其他服务器。</translation>
+        <translation>S3 找到 1.2 和 3.1，却没有随快照来的 2.1。于是 S1 应用了未提交的 1.2，却永远见不到 2.1：PrefixConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会从磁盘日志向其他服务器同步。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4712 fixed: all servers have the same znodes</source>
@@ -12708,11 +12708,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on every disk. From now on, a disk write takes 100 ms on S1. Next, C1 creates /a (1.2). Then the link between S2 and S3 fails, and C1 creates /lost (1.3).</source>
-        <translation>S3 是 leader，1.1 在所有磁盘上。从现在起，S1 的磁盘每次写要 100 毫秒。C1 创建 /a：1.2。然后 S2 和 S3 之间的链路断开，C1 创建 /lost：1.3。</translation>
+        <translation>S3 是 leader，1.1 在所有磁盘上。从现在起，S1 的磁盘每次写要 100 毫秒。C1 创建 /a（1.2）。然后 S2 和 S3 之间的链路断开，C1 创建 /lost（1.3）。</translation>
     </message>
     <message>
         <source>1.2 is committed, but S1 is still writing it to disk, with 1.3 next in the queue. S2 has never heard of 1.3. Now S3 loses power, and C1 crashes. Which zxid will S1 put in its vote?</source>
-        <translation>1.2 已提交；S1 的磁盘还在写它。在 S1 那里，1.3 排在它后面，S2 则从未听说过 1.3。现在 S3 断电，C1 也没了。S1 会拿什么去投票？</translation>
+        <translation>1.2 已提交；S1 的磁盘还在写它。在 S1 那里，1.3 排在它后面，S2 则从未收到过 1.3。现在 S3 断电，C1 也停止了。S1 的选票上会写什么？</translation>
     </message>
     <message>
         <source>S1 doesn&apos;t vote yet. It waits for 1.2 and 1.3 to reach its disk first.</source>
@@ -12724,7 +12724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The trees match: S1 voted with zxid 1.3, won the election, and replicated 1.3. The fix (3.9.3): a server finishes all disk writes before it returns to leader election.</source>
-        <translation>大家都一样：S1 带着 1.3 投票，当上 leader，把 1.3 传了下去。修复（3.9.3）：磁盘写完，角色才结束。</translation>
+        <translation>三台一致：S1 带着 1.3 参加选举，当上 leader，把 1.3 同步给了其他服务器。修复（3.9.3）：磁盘写完，角色才结束。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4712 in 3.8.6: an uncommitted znode comes back on one server</source>
@@ -12732,11 +12732,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a znode that was never committed reappeared on just one server. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>当时发生了什么：一个从未提交过的 znode 又回来了，而且只在一台服务器上。所有服务器启动。C1 连接上来；创建会话的事务将是 1.1。</translation>
+        <translation>故障现象：一个从未提交过的 znode 又回来了，而且只在一台服务器上。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
     </message>
     <message>
         <source>S1 votes with zxid 1.2 right away instead of waiting for its disk. The vote leaves out 1.3, but the old logging thread will still write that transaction.</source>
-        <translation>S1 立刻拿 1.2 去投票，不等磁盘。选票里没有 1.3，而原来写日志的线程还会把它写下来。</translation>
+        <translation>S1 不等写盘完成，立刻用 1.2 投票。选票里没有 1.3，而原来写日志的线程还会把它写下来。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-5094 fixed: the committed write is on every server</source>
@@ -12744,7 +12744,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
-        <translation>同一段历史，没有这个缺陷。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
+        <translation>同样的经过，但没有这个缺陷。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
         <source>S3 is the leader. It sent S1 a TRUNC to 1.1, then 1.3 with its COMMIT, then NEWLEADER. S1 will apply 1.3 right away but won&apos;t save it to disk until NEWLEADER arrives. The connection will break before then. What state will S1 be in?</source>
@@ -12752,7 +12752,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 has discarded its tree and reloaded it from disk, so it will report 1.1 as its last zxid. S3 will send 1.3 again, followed by a new write, 2.1. Then S1 loses power and restarts.</source>
-        <translation>S1 丢掉了它的树，重新读取磁盘：1.1，它也会这样报告。S3 再次发送 1.3，下一次写将是 2.1。然后 S1 断电，再重新启动。</translation>
+        <translation>S1 丢弃内存中的树，从磁盘重新加载，只到 1.1，也会如实报告。S3 再次发送 1.3，下一次写将是 2.1。然后 S1 断电，再重新启动。</translation>
     </message>
     <message>
         <source>S1&apos;s log contains 1.1, 1.3, and 2.1, and all the trees match. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
@@ -12764,11 +12764,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server claimed to have a write that was only in memory, then lost it on restart. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
-        <translation>当时发生了什么：一台服务器把只在内存里的内容当成自己已有的，下次启动时就丢了。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
+        <translation>故障现象：一台服务器把只在内存里的内容当成自己已有的，下次启动时就丢了。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
         <source>S1&apos;s log contains 1.1 and 2.1. S3 compares only the last zxid, so it sends nothing. S1 is a follower even though it lacks 1.3, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>它的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>S1 的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
         <source>A full disk</source>
@@ -12780,7 +12780,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The logging thread has exited, but the process is still running. S2 stops being a follower and starts looking for a leader.</source>
-        <translation>写事务日志的线程结束了，进程却没有。S2 放弃自己的角色，寻找 leader。</translation>
+        <translation>写事务日志的线程退出了，进程却还在。S2 不再担任 follower，重新寻找 leader。</translation>
     </message>
     <message>
         <source>S2 keeps finding the leader but can&apos;t rejoin, because its disk is too full to write the log. The rest of the ensemble keeps working.</source>
@@ -12788,7 +12788,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Someone frees up disk space. Nothing needs to be restarted.</source>
-        <translation>有人腾出了空间。什么都不用重启。</translation>
+        <translation>有人腾出了磁盘空间，不需要重启。</translation>
     </message>
     <message>
         <source>All servers are restored from an old backup</source>
@@ -12800,27 +12800,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>During the day, a new leader starts a new epoch, and C1 writes.</source>
-        <translation>白天照常进行：换了 leader，有了新 epoch，C1 写入。</translation>
+        <translation>白天一切照常：换了 leader，进入新的 epoch，C1 也在写入。</translation>
     </message>
     <message>
         <source>Then all the servers are stopped and restored from last night&apos;s backup. They resume in an older epoch than the one C1 has already seen.</source>
-        <translation>后来全部停机，恢复了昨夜的备份。服务器从 C1 早已走过的 epoch 重新开始。</translation>
+        <translation>后来全部停机，并恢复了昨夜的备份。服务器退回到了 C1 早已经历过的 epoch。</translation>
     </message>
     <message>
         <source>C1 has seen a zxid that no server has. Every server refuses the connection so that C1 never sees older data, and C1 keeps retrying forever.</source>
-        <translation>C1 见过一个哪台服务器都没有的 zxid。每台都拒绝它，免得它看到过去；C1 就永远轮流转下去。</translation>
+        <translation>C1 见过的 zxid 比所有服务器的都大。为了不让 C1 读到倒退的数据，每台都拒绝连接，C1 只能不停地轮流重试。</translation>
     </message>
     <message>
         <source>Only a new client, which hasn&apos;t seen any zxid yet, can connect. The application has to be restarted.</source>
-        <translation>只有什么都没见过的新客户端才会被接受：程序必须重新启动。</translation>
+        <translation>只有全新的客户端才能连上，所以应用程序必须重启。</translation>
     </message>
     <message>
         <source>ZooKeeper&apos;s guarantees hold only as long as the disks keep what was written to them.</source>
-        <translation>ZooKeeper 的承诺，只有在磁盘保住写下的内容时才成立。</translation>
+        <translation>ZooKeeper 的各项保证都有一个前提：磁盘不丢已写入的数据。</translation>
     </message>
     <message>
         <source>A voter comes back with an empty disk</source>
-        <translation>一个投票者带着空磁盘回来</translation>
+        <translation>一台投票服务器清空磁盘后重新加入</translation>
     </message>
     <message>
         <source>S3 goes down. Next, C1 creates /order. S1 and S2 form a majority, so they will be able to commit it.</source>
@@ -12832,7 +12832,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 and S3 will start and form a majority. S3 never had /order, and S1 has lost it. Neither server knows that anything is missing.</source>
-        <translation>S1 和 S3 将启动：又是过半。S3 从来没有 /order，S1 丢了它，而两台都无从知道。</translation>
+        <translation>S1 和 S3 将启动，又凑够了过半。S3 从未收到 /order，S1 则丢了这份数据，两台都毫不知情。</translation>
     </message>
     <message>
         <source>S2 still has /order on disk and will start next. Will /order come back?</source>
@@ -12840,7 +12840,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No. S3 is already the leader, so S2 had to truncate everything that S3 doesn&apos;t have. A committed write has been lost. With db.autocreate=false, S1&apos;s vote would not have counted.</source>
-        <translation>不会：现在由 S3 领导，S2 只得截掉 S3 没有的内容。一个已提交的写入没有了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
+        <translation>不会：现在 S3 是 leader，S2 只得截掉 S3 没有的内容。一个已提交的写入没有了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
     </message>
     <message>
         <source>From three servers to five in one step</source>
@@ -12848,11 +12848,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The three original servers know only about each other. S4 and S5 are new, and their zoo.cfg files list all five servers.</source>
-        <translation>三台服务器只知道三台。S4 和 S5 是新的，它们的 zoo.cfg 里有全部五台。</translation>
+        <translation>原有三台服务器的 zoo.cfg 里只有这三台。S4 和 S5 是新的，zoo.cfg 里有全部五台。</translation>
     </message>
     <message>
         <source>The new servers become followers and receive all the data. But they aren&apos;t in the leader&apos;s configuration, so their ACKs don&apos;t count.</source>
-        <translation>新的两台跟随并得到一切。对 leader 来说它们是陌生者：它们的确认不计数。</translation>
+        <translation>新的两台开始跟随，并同步了全部数据。但 leader 的配置里没有它们，所以它们的 ACK 不算数。</translation>
     </message>
     <message>
         <source>One at a time, the original servers are restarted with the new configuration. S3 goes down first. S1 and S2 will elect a leader, because their configuration needs only two votes out of three.</source>
@@ -12860,27 +12860,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 is the leader now. S3 will return with the new configuration, in which S3, S4, and S5 are a majority. Can they elect a leader too?</source>
-        <translation>现在由 S2 领导。S3 将带着新列表回来：S3、S4 和 S5 是五台中的三台。它们也能选出 leader 吗？</translation>
+        <translation>现在 S2 是 leader。S3 将带着新列表回来：S3、S4 和 S5 是五台中的三台。它们也能选出 leader 吗？</translation>
     </message>
     <message>
         <source>Yes. S5 and S2 are now both leaders, even though no link was cut. Each will commit writes that the other never sees. Adding one server at a time avoids this, because any two majorities then overlap.</source>
-        <translation>能：S5 和 S2 都在领导，而没有切断任何链路。两边将各自提交对方永远不会得知的内容。若每次只增加一台，任意两个过半集合都会有共同的服务器。</translation>
+        <translation>能：没有切断任何链路，S5 和 S2 却都成了 leader。两边会各自提交事务，对方永远不会知道。如果每次只增加一台，任意两组过半服务器就必有交集。</translation>
     </message>
     <message>
         <source>An ordinary read adds a one-time watch on the same znode. The persistent watch stays and reports both changes. Before version 3.9, it would have been lost after the first change (ZOOKEEPER-4466).</source>
-        <translation>普通读在持久监听旁边留下一个一次性监听，持久的那个不受影响：两次变化它都听到。3.9 之前，它在第一次之后就没了（ZOOKEEPER-4466）。</translation>
+        <translation>普通读取会在持久监听之外再注册一个一次性监听，持久监听不受影响，两次变化都能收到。3.9 之前，持久监听在第一次变化后就失效了（ZOOKEEPER-4466）。</translation>
     </message>
     <message>
         <source>The symptom: a server whose disk briefly filled up recovered on its own but permanently lost a transaction. Now all servers start.</source>
-        <translation>发生了什么：一台服务器的磁盘满了片刻，它自己恢复了，却永远丢了一个事务。所有服务器启动。</translation>
+        <translation>故障现象：一台服务器的磁盘满了片刻，它自己恢复了，却永远丢了一个事务。所有服务器启动。</translation>
     </message>
     <message>
         <source>S1 couldn&apos;t write 1.1, but its disk now has free space again. C1 is creating /a, which will be transaction 1.2. S2 and S3 have written 1.1, so it is committed anyway. What will S1 do with the COMMIT for 1.1?</source>
-        <translation>S1 写不下 1.1，片刻之后又有空间了。C1 创建 /a，它将是 1.2。但 S2 和 S3 已经写下 1.1，所以它已提交。S1 会拿这个 COMMIT 怎么办？</translation>
+        <translation>S1 磁盘已满，没能写下 1.1，片刻之后才腾出空间。C1 创建 /a，它将是 1.2。但 S2 和 S3 已经写下 1.1，所以它已提交。S1 会怎样处理这个 COMMIT？</translation>
     </message>
     <message>
         <source>S1&apos;s log contains only 1.2. S1 is a follower even though it lacks 1.1, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>它的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。直到 3.9.5 都没有版本修复它。</translation>
+        <translation>S1 的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。直到 3.9.5 都没有版本修复它。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4882 in 3.8.6: a committed write is missing on one server</source>
@@ -12888,7 +12888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now all servers start.</source>
-        <translation>同样的历史，没有这个缺陷。所有服务器启动。</translation>
+        <translation>同样的经过，但没有这个缺陷。所有服务器启动。</translation>
     </message>
     <message>
         <source>S1 has 1.1 and 1.2, like the other servers. The fix (so far only in ZooKeeper&apos;s main branch): if the tree is ahead of the log, the server reloads the tree from disk.</source>
@@ -12900,11 +12900,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a new leader failed to send a committed transaction to its follower. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>发生了什么：一台服务器有一个已提交的事务，当上 leader，却没有把它传下去。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>故障现象：一台服务器有一个已提交的事务，当上 leader，却没有把它同步给其他服务器。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 is the leader and has sent 1.2 to S2 in a DIFF. Now S3 loses power, and S1 starts. S2 will become the leader because its log is longer. What will S2 send to S1?</source>
-        <translation>S3 是 leader，已用 DIFF 把 1.2 发给 S2。现在 S3 断电，S1 启动。S2 将当 leader：它有的更多。它会给 S1 发什么？</translation>
+        <translation>S3 是 leader，已用 DIFF 把 1.2 发给 S2。现在 S3 断电，S1 启动。S2 的数据较新，将成为 leader。S2 会给 S1 发什么？</translation>
     </message>
     <message>
         <source>S2 sent nothing. DIFFs are built from the committedLog, and 1.2 is only in S2&apos;s tree and on its disk. S1 is a follower even though it lacks 1.2. Next, C1 opens a session, which adds one more transaction.</source>
@@ -12916,7 +12916,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>同样的历史，没有这个缺陷。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>同样的经过，但没有这个缺陷。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 sent 1.2. DIFFs are built from the committedLog, and 1.2 is in it. Next, C1 opens a session, which adds one more transaction.</source>
@@ -12924,7 +12924,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both servers agree. The fix (3.9.4): transactions received during synchronization are also added to the committedLog.</source>
-        <translation>两台都一样。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
+        <translation>两台数据一致。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4925 fixed: every server gets the write</source>
@@ -12936,7 +12936,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a leader sent a follower every transaction but one. After an earlier failure, S3 has 1.2 but not 1.3, S1 and S2 have 1.3 but not 1.2, and S4 has neither. Now S1, S2, and S3 start.</source>
-        <translation>发生了什么：一台服务器把自己有的传了下去，唯独漏掉一个事务。这些磁盘来自一次更早的事故：S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
+        <translation>故障现象：leader 同步数据时，唯独漏掉了一个事务。这些磁盘来自一次更早的事故：S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 is the leader. It told S3 to truncate to 1.1 and then sent 1.3. C1 has opened a session (transaction 2.1). Now S2 loses power, and S4 starts with only 1.1. S3 will become the leader. What will it send to S4?</source>
@@ -12948,7 +12948,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.2 but not 1.3. S1 and S2 have 1.3 but not 1.2. S4 has neither. Now S1, S2, and S3 start.</source>
-        <translation>同样的历史，没有这个缺陷。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
+        <translation>同样的经过，但没有这个缺陷。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 sent both 1.3 and 2.1. The fix (3.9.4): transactions received during synchronization are also added to the committedLog.</source>
@@ -12964,7 +12964,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S4 receives a vote for S5. Their histories are equal, so the larger id wins: S4 now votes for S5.</source>
-        <translation>S4 收到 S5 的选票。两者历史相同，myid 大的胜出：S4 改投 S5。</translation>
+        <translation>S4 收到 S5 的选票。两者的数据一样新，myid 大的胜出：S4 改投 S5。</translation>
     </message>
     <message>
         <source>S5 picks epoch 1, which is higher than any epoch its quorum has accepted.</source>
@@ -13020,7 +13020,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All three now have S1&apos;s history. The writes that only S2 had were never committed, and now they are gone.</source>
-        <translation>现在三台的历史都与 S1 相同。只有 S2 才有的事务已被丢弃：它们从未提交。</translation>
+        <translation>现在三台的日志都与 S1 一致。S2 独有的事务从未提交，已被丢弃。</translation>
     </message>
     <message>
         <source>Next, S1 crashes, leaving S2 and S3. Who will become the leader?</source>
@@ -13032,7 +13032,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum elects the member with the newest history, so a new leader has every write that was ever committed.</source>
-        <translation>过半服务器选出它们当中历史最新的一台。所以凡是提交过的事务，新 leader 都有。</translation>
+        <translation>参与投票的过半服务器中，数据最新的当选。所以凡是提交过的事务，新 leader 都有。</translation>
     </message>
     <message>
         <source>Does the highest round win the election?</source>
@@ -13276,7 +13276,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why a follower must drop transactions that its leader doesn&apos;t have</source>
-        <translation>为什么 leader 要让 follower 截掉它自己没有的事务</translation>
+        <translation>为什么 follower 必须截掉 leader 没有的事务</translation>
     </message>
     <message>
         <source>Authentication: credentials are resent on every new connection</source>
@@ -13372,7 +13372,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A proposal that reaches only a minority is lost</source>
-        <translation>只在少数派上的提议会消失</translation>
+        <translation>只到达少数派的提议会被丢弃</translation>
     </message>
     <message>
         <source>A new leader commits an old proposal from its log</source>
@@ -13392,7 +13392,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A follower&apos;s disk is slow: the commit does not wait for it</source>
-        <translation>follower 的磁盘慢：不等它就提交</translation>
+        <translation>follower 的磁盘很慢：leader 不等它就提交</translation>
     </message>
     <message>
         <source>S1 is cut off, and S3 crashed before 1.1 reached its disk. S3 has restarted and will form a quorum with S2. Will the new leader know about 1.1?</source>
@@ -13400,35 +13400,35 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The link between S1 and S2 has a 700 ms delay, so a vote can be out of date by the time it arrives. The two servers form a quorum and have 6 s to elect a leader.</source>
-        <translation>S1 和 S2 之间的线路很慢，要 700 毫秒。选票到达时，发送者早已往前走了。这两台已过半，有 6 秒时间从中选出一台。</translation>
+        <translation>S1 与 S2 之间的链路很慢，延迟 700 毫秒，选票到达时早已过时。这两台已过半，要在 6 秒内选出 leader。</translation>
     </message>
     <message>
         <source>S1 and S2 have heard from S3, which has the largest id, and have sent each other their votes for S3. These votes are still in flight. Now S3 crashes.</source>
-        <translation>S1 和 S2 都收到了 id 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
+        <translation>S1 和 S2 都收到了 myid 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
     </message>
     <message>
         <source>In this run, they do, so S3 wins again even though it is down. The new votes for S3 will be delayed too and won&apos;t arrive until the third round. Can S1 and S2 ever elect a leader that is running?</source>
-        <translation>在这里它们照样计入，S3 又胜过所有人，尽管它已经崩溃。而投它的选票又会在第三轮到达。S1 和 S2 还能从自己当中选出一台吗？</translation>
+        <translation>规则关闭后，旧选票照样计入，已经崩溃的 S3 再次胜出。而这一轮投给 S3 的选票，又会在第三轮才到达。S1 和 S2 还能选出其中一台吗？</translation>
     </message>
     <message>
         <source>S3 is the leader of epoch 1. S1 has accepted that epoch and is a follower. Nothing has been written yet. Now S3 is cut off, and S1 crashes.</source>
-        <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 崩溃。</translation>
+        <translation>S3 是 epoch 1 的 leader。S1 已接受这个 epoch，成为 follower。目前还没有任何写入。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
         <source>S1 has applied 1.2 but skipped 1.1. The whole protocol relies on packet order: a COMMIT refers to the oldest pending proposal, and NEWLEADER marks the end of the leader&apos;s history.</source>
-        <translation>S1 没有应用 1.1 就应用了 1.2。一切都依赖顺序：COMMIT 指的是等待中最早的提议，NEWLEADER 排在整个历史之后。</translation>
+        <translation>S1 跳过 1.1，直接应用了 1.2。协议处处依赖顺序：COMMIT 对应最早的待提交提议，NEWLEADER 排在全部同步数据之后。</translation>
     </message>
     <message>
         <source>S3 has been waiting for followers the whole time. It never learns about 2.1, and any write sent to S3 hangs forever. A leader that loses its quorum must step down and rejoin the election.</source>
-        <translation>S3 一直在等 follower。它永远不会得知 2.1，向它写入的人会永远等下去。失去过半支持的 leader，要像其他服务器一样去寻找 leader。</translation>
+        <translation>S3 一直在等 follower，永远不会得知 2.1，通过 S3 的写入也会一直等下去。所以 leader 失去过半支持后，必须和其他服务器一样重新选举。</translation>
     </message>
     <message>
         <source>In this run, S3 starts serving clients immediately, so they can read the result of 1.2. But 1.2 hasn&apos;t reached S1 yet. Now S3 is cut off, and S1 crashes.</source>
-        <translation>在这里 S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 崩溃。</translation>
+        <translation>规则关闭后，S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
         <source>S1 crashed before anything arrived. It has restarted and will form a quorum with S2. Will their leader have the data that clients could read on S3?</source>
-        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。它们的 leader 会有 S3 已经提供过的内容吗？</translation>
+        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。客户端已从 S3 读得到的数据，新 leader 会有吗？</translation>
     </message>
     <message>
         <source>The network has split in half, and each side has two votes. Can either side elect a leader?</source>
@@ -13436,11 +13436,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 sent only 2.1. A DIFF is built from the committedLog, which lacks the transaction sent with the TRUNC. S4 applied 2.1 right after 1.1, violating PrefixConsistency. The fix (3.9.4) adds such transactions to the committedLog.</source>
-        <translation>只有 2.1：DIFF 由 S3 的 committedLog 做成，而 TRUNC 之后到来的不在其中。S4 在 1.1 之后直接交付了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
+        <translation>只有 2.1：DIFF 由 S3 的 committedLog 生成，而 TRUNC 之后收到的事务不在其中。S4 在 1.1 之后直接应用了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
     </message>
     <message>
         <source>Both writes succeeded, with zxids 2.1 and 2.2. Now the leader crashes, and S2 starts. Which epoch will the next leader choose?</source>
-        <translation>两次写都成功了，是 2.1 和 2.2。现在 leader 崩溃，S2 启动。下一任 leader 会取哪个 epoch？</translation>
+        <translation>两次写入都成功了，是 2.1 和 2.2。现在 leader 崩溃，S2 启动。下一任 leader 会取哪个 epoch？</translation>
     </message>
     <message>
         <source>1.3 is committed, and the counter is at its limit. Next, C1 sends another write. Which zxid comes after 1.3?</source>
@@ -13448,7 +13448,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The next zxid is 2.0, because the counter overflowed into the epoch. S3 and S1 logged and acknowledged the write, but a counter of 0 means NEWLEADER, which is never committed. C1 will never get a reply. Now C2 sends a write. Will it succeed?</source>
-        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的应答。现在 C2 写一次。它会顺利一些吗？</translation>
+        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 永远等不到应答。现在 C2 写一次，能成功吗？</translation>
     </message>
     <message>
         <source>S2, which has only 1.1, has been elected. Now S3 comes back and reports 1.2 as its last zxid. S2 will send TRUNC, telling S3 to drop everything after 1.1. Will that get rid of 1.2?</source>
@@ -13456,15 +13456,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>1.3 is committed. S1 is back, and its last zxid is 1.2. The leader has sent a DIFF header that announces 1.3, followed by the transaction itself. But the connection will break after the header. What will S1&apos;s last zxid be?</source>
-        <translation>1.3 已提交，S1 带着 1.2 回来了。leader 发了 DIFF，意思是：这次到 1.3 为止。1.3 本身跟在后面，可连接将在两者之间断开。那时 S1 最后的 zxid 是多少？</translation>
+        <translation>1.3 已提交，S1 带着 1.2 回来了。leader 发出 DIFF，表示要同步到 1.3。事务 1.3 紧随其后，但还没送到，连接就会断开。那时 S1 最后的 zxid 是多少？</translation>
     </message>
     <message>
         <source>S1 reported the same last zxid as the leader, 1.3, so the leader sent nothing, and /alive is still on S1. Now S2 is cut off, leaving S1 as the only follower. Next, C2 opens a session (transaction 1.4).</source>
-        <translation>S1 说自己有 1.3；leader 也有，于是没有什么可发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 连接上来：创建会话的事务将是 1.4。</translation>
+        <translation>S1 报告自己已到 1.3，与 leader 相同，所以 leader 什么也不发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 发起连接，创建会话的事务将是 1.4。</translation>
     </message>
     <message>
         <source>S2 is the leader of epoch 2 and has committed 2.1. S3 has stepped down and applied the rest of its log to its tree, so it will report 1.2 as its last zxid. Now the partition heals. What will S2 send to S3?</source>
-        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。角色结束时，树会补上日志的末尾：S3 报出 1.2。现在它的网络恢复了。S2 会发什么给它？</translation>
+        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 已退位。角色结束时，树会补上日志的末尾：S3 报告自己到 1.2。现在它的网络恢复了。S2 会发什么给它？</translation>
     </message>
     <message>
         <source>No. The snapshot is newer than 1.2, and replay starts after the snapshot. The fix (3.4.12, 3.5.4, 3.6.0): a server that stops leading or following applies the rest of its log to its tree before it votes.</source>
@@ -13472,15 +13472,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 is the leader of epoch 2 and has committed 2.1. S3 has stepped down. Its vote carries its tree&apos;s last zxid, 1.1, even though its log also contains 1.2. Now the partition heals. What will S2 send to S3?</source>
-        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。它保留了自己的树，投票时报出树知道的 1.1；日志里的 1.2 只字未提。现在它的网络恢复了。S2 会发什么给它？</translation>
+        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 已退位，但沿用内存中的数据树，投票时只报 1.1，没有提日志里的 1.2。现在 S3 的网络恢复了。S2 会给 S3 发什么？</translation>
     </message>
     <message>
         <source>S3 has 1.1, 2.1, and 3.1, just like S2. Now S2 crashes, and S1 joins with only 1.1. S3 will become the leader and search its log for the transactions that S1 is missing. What will S3 find?</source>
-        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，S1 来了，只有 1.1。S3 将成为 leader；它到自己的日志里去找 S1 缺少的内容。那里写着什么？</translation>
+        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，S1 来了，只有 1.1。S3 将成为 leader，并从自己的日志里找 S1 缺少的事务。日志里有什么？</translation>
     </message>
     <message>
         <source>S3 found only 3.1, because it started a new log after the snapshot. That log doesn&apos;t go back to 1.1, so S1 got a snapshot, too. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>只有 3.1：快照之后，S3 让日志重新开始。它回不到 1.1，所以 S1 收到的也是快照。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>只有 3.1：收到快照后，S3 另起了一份日志，接不上 1.1，所以 S1 收到的也是快照。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
     </message>
     <message>
         <source>S3 takes the snapshot right away, while /a is still 1, and queues NEWLEADER behind it. Now C1 sets /a to 2 and then to 3. Which value will S2 end up with?</source>
@@ -13488,31 +13488,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 received the snapshot and then both writes in order, so it has /a = 3. Now S2 loses power and restarts.</source>
-        <translation>两次写都按顺序发给了 S2，排在快照后面：/a = 3。现在 S2 断电，再重新启动。</translation>
+        <translation>两次写入都按顺序发给了 S2，排在快照后面：/a = 3。现在 S2 断电，再重新启动。</translation>
     </message>
     <message>
         <source>The snapshot included 1.4 (/a = 3), but S2 applied 1.3 on top of it, setting /a back to 2. On receiving NEWLEADER, S2 saved that tree as its snapshot for 1.4. Now, before S2 can reapply 1.4, it loses power and restarts.</source>
-        <translation>S2 拿到 1.4 的树，其中 /a = 3，又在上面执行了 1.3：/a 又成了 2。收到 NEWLEADER 时，它把这存成自己 1.4 的快照。1.4 本身它还没有执行。现在它断电，再重新启动。</translation>
+        <translation>S2 拿到 1.4 的树，其中 /a = 3，又在上面执行了 1.3：/a 又成了 2。收到 NEWLEADER 时，S2 把这棵树存为 1.4 的快照，却还没有再执行 1.4。现在 S2 断电，再重新启动。</translation>
     </message>
     <message>
         <source>S2 reported the same last zxid as the leader, 1.4, so the DIFF was empty and S2 is stuck with /a = 2. Next, every server applies one more write, 1.5.</source>
-        <translation>S2 报出 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。现在来了下一次写 1.5；所有服务器都会执行它。</translation>
+        <translation>S2 报告自己到 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。接下来是新的事务 1.5，所有服务器都会执行它。</translation>
     </message>
     <message>
         <source>The servers applied the same transactions but have different trees, violating sameHistorySameTree. The fix (3.5.5, 3.6.0): the leader sends the snapshot before it queues NEWLEADER, so any newer transaction comes after NEWLEADER and is logged.</source>
-        <translation>交付了同样事务的服务器，树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
+        <translation>各服务器应用了同样的事务，数据树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
     </message>
     <message>
         <source>The symptom: clients read data that then disappeared in a power failure. Only S3 has 1.2, the last write of an earlier leader. Now S1 and S3 start. The new leader must replicate 1.2 to a quorum before serving clients.</source>
-        <translation>当时发生了什么：客户端读得到的东西，下一次断电之后就没有了。只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。谁带着 1.2 当 leader，谁就得先让过半服务器都有它，再提供服务。</translation>
+        <translation>故障现象：客户端已经读得到的数据，下一次断电之后就没有了。只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。带着 1.2 当选的 leader，必须先把它同步给过半服务器，才能提供服务。</translation>
     </message>
     <message>
         <source>Yes, S3 joined on the first try. On NEWLEADER, it wrote everything to disk. When a COMMIT arrived before UPTODATE, S3 set it aside and applied it after synchronization.</source>
-        <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以它第一次就加入成功。</translation>
+        <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以 S3 一次就加入成功。</translation>
     </message>
     <message>
         <source>S1 replayed its log: 1.1, 1.2, 1.3, and 2.1. As a result, /lost exists only on S1, which violates processConsistency. The fix (3.9.3): a server finishes all disk writes before it returns to leader election.</source>
-        <translation>它的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：磁盘写完，角色才结束。</translation>
+        <translation>S1 的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：磁盘写完，角色才结束。</translation>
     </message>
     <message>
         <source>With this order, no data is lost. But a quorum of servers went too long without a leader, which violates leaderElected. The ZOOKEEPER-4685 bug demo shows that violation.</source>
@@ -13520,7 +13520,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the correct order: nothing is lost, and nothing hangs. A server that claims to be in an epoch has that epoch&apos;s history on disk. leaderLogCompleteness depends on this.</source>
-        <translation>这才是正确的顺序：什么也不丢，什么也不卡。服务器只要声称处于某个 epoch，磁盘上就有那个 epoch 的历史。leaderLogCompleteness 靠的就是这一点。</translation>
+        <translation>这才是正确的顺序，既不丢数据，也不会卡住。服务器只要声称处于某个 epoch，磁盘上就有该 epoch 同步来的全部事务。leaderLogCompleteness 靠的就是这一点。</translation>
     </message>
     <message>
         <source>S1&apos;s disk is now full. Next, C1 opens a session (transaction 1.1).</source>
@@ -13528,23 +13528,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 applied 1.1 to its tree and then stopped following. Since 1.1 isn&apos;t in its log, S1 reloaded the tree from disk and will report an empty history. S3 will send 1.1 and 1.2. Then S1 restarts.</source>
-        <translation>它把 1.1 应用到自己的树上，然后放弃角色。但 1.1 不在它的磁盘上：它从磁盘重新读入树，说自己什么也没有，所以 S3 将发送 1.1 和 1.2。然后 S1 退出并重新启动。</translation>
+        <translation>S1 把 1.1 应用到数据树，然后退出 follower 角色。但 1.1 没有落盘，S1 从磁盘重新加载数据树后，报告自己没有任何事务，所以 S3 将发送 1.1 和 1.2。然后 S1 退出并重启。</translation>
     </message>
     <message>
         <source>S1 applied 1.1 to its tree and then stopped following. It keeps that tree and reports 1.1 as its last zxid. So S3 will send only 1.2, and S1 will log it. Then S1 restarts.</source>
-        <translation>它把 1.1 应用到自己的树上，然后放弃角色。它保留这棵树，说自己有 1.1，所以 S3 将只发送 1.2，并进入它的日志。然后 S1 退出并重新启动。</translation>
+        <translation>S1 把 1.1 应用到数据树，然后退出 follower 角色。S1 沿用这棵树，报告自己已有 1.1，所以 S3 将只发送 1.2，日志里也就只有 1.2。然后 S1 退出并重启。</translation>
     </message>
     <message>
         <source>S1 applied the new transaction right after 1.1, which violates PrefixConsistency. The fix (3.9.4): transactions received during synchronization are also added to the committedLog.</source>
-        <translation>S1 在 1.1 之后直接交付了它，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
+        <translation>S1 在 1.1 之后直接应用了这个事务，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
     </message>
     <message>
         <source>S1&apos;s tree includes 1.3, but only 1.1 is on disk. S1 keeps its tree and will report 1.3 as its last zxid, so S3 will send nothing. The next write, 2.1, will follow 1.1 in S1&apos;s log. Then S1 loses power and restarts.</source>
-        <translation>内存里是 1.3，磁盘上是 1.1。S1 保留它的树，会报告 1.3。S3 没有什么要补的，下一次写 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
+        <translation>内存里是 1.3，磁盘上是 1.1。S1 保留它的树，会报告 1.3。S3 没有什么要补的，下一个事务 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
     </message>
     <message>
         <source>The callback for the asynchronous request runs only after the watcher returns. The SendThread has kept sending pings, so the session is still alive.</source>
-        <translation>只有等 Watcher 执行完，异步调用的回调才会被调用。其间 SendThread 一直在 ping：会话还活着。</translation>
+        <translation>只有等 Watcher 执行完，异步调用的回调才会执行。其间 SendThread 一直在发 ping，所以会话仍然有效。</translation>
     </message>
     <message>
         <source>When the connection breaks, any requests still in flight fail. Their results are queued ahead of the Disconnected event.</source>
@@ -13552,15 +13552,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 deletes it, and both clients wake up and continue. A client that arrives later doesn&apos;t wait at all.</source>
-        <translation>C1 删除它：两个都被唤醒，继续前进。后来的根本不用等。</translation>
+        <translation>C1 删除屏障节点，两个客户端都被唤醒，继续执行。之后再来的就不用等了。</translation>
     </message>
     <message>
         <source>They also finish together. Each client deletes its znode when it is done, but the one with the lowest-numbered znode goes last, and the others wait for it.</source>
-        <translation>结束也要一起。做完的删除自己的 znode，但最小的那个留下等其他的，而大家都等它。</translation>
+        <translation>结束时也要等齐。做完的客户端删除自己的节点，只有排在最前的留到最后，其他客户端都等它。</translation>
     </message>
     <message>
         <source>Step 1 of 3: C1 will read /a and /b and ask for a watch on each. As each reply arrives, C1 will add the path to its map of data watches.</source>
-        <translation>第 1 步（共 3 步）：C1 将读取 /a 和 /b，并要求监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
+        <translation>第 1 步（共 3 步）：C1 将读取 /a 和 /b，并注册监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
     </message>
     <message>
         <source>From now on, C1&apos;s callbacks take 5 seconds. Next, C2 changes /a. The server will fire the watch (step 2), and C1&apos;s EventThread will run the callback (step 3).</source>
@@ -13580,19 +13580,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The machine running S3, the ZooKeeper leader, also ran C3&apos;s Eureka server. Both servers have crashed and their connections are closed, but C3 is still running.</source>
-        <translation>S3 原是 ZooKeeper 的 leader，C3 问的是它旁边的 Eureka。两个进程都崩溃了，连接立即关闭；C3 还活着。</translation>
+        <translation>S3 原是 ZooKeeper 的 leader，C3 用的是同一台机器上的 Eureka。两个进程都崩溃了，连接立即关闭；C3 仍在运行。</translation>
     </message>
     <message>
         <source>Without a leader, ZooKeeper can&apos;t serve any clients. Even C4, on the majority side, is refused until S1 and S2 elect a new leader.</source>
-        <translation>ZooKeeper：没有 leader，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
+        <translation>ZooKeeper 没有 leader 就不对外服务。C4 虽然在多数派一侧，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
     </message>
     <message>
         <source>Four instances of a service, two on each side of the network, will register with both ZooKeeper and Eureka. C5 and C6 will look them up every second. Eureka&apos;s timers run three times faster than usual here.</source>
-        <translation>一个服务的四个实例，网络两边各两个，都将在 ZooKeeper 和 Eureka 里注册。C5 和 C6 将每秒查找一次。这里 Eureka 的每个间隔都是平时的三分之一。</translation>
+        <translation>一个服务的四个实例，网络两边各两个，都将在 ZooKeeper 和 Eureka 里注册。C5 和 C6 将每秒查找一次。这里 Eureka 的各项时间间隔都缩短为默认值的三分之一。</translation>
     </message>
     <message>
         <source>C5 will also cache the list and keep it up to date with watches, as ServiceCache does. This third kind of lookup returns the last known list.</source>
-        <translation>C5 还将像 ServiceCache 那样用监听跟踪这份列表：这是第三种查询方式，用它最后知道的内容应答。</translation>
+        <translation>C5 还将像 ServiceCache 那样用监听跟踪这份列表。这是第三种查询方式：直接返回最近一次得知的列表。</translation>
     </message>
     <message>
         <source>Next, the network splits. S1, S2, and their clients will be on one side, and S3, S4, and S5 on the other. C3, on the larger side, will also crash.</source>
@@ -13600,11 +13600,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka still gives C5 a list from the client-side cache. Some instances on it are unreachable, and one has crashed. The client has to try them one by one until it gets a reply.</source>
-        <translation>Eureka 照样应答 C5，答案来自客户端的缓存：有些实例从这里谁也连不上，有一个已经崩溃了。它一个接一个地试，直到有一个应答。</translation>
+        <translation>C5 照样能从 Eureka 查到列表，不过是客户端的缓存：有些实例从这一侧连不上，还有一个已经崩溃。C5 逐个尝试，直到有一个应答。</translation>
     </message>
     <message>
         <source>Next, the network heals. Eureka servers forward heartbeats to each other. A server that doesn&apos;t know an instance replies 404 and is sent the full registration, so the two sides will converge on their own.</source>
-        <translation>接下来网络恢复。心跳会复制给对等节点；缺少该实例的节点应答 404，于是收到完整的注册信息。这样两边会重新一致，没有谁需要作决定。</translation>
+        <translation>接下来网络恢复。心跳会复制给对等节点；缺少该实例的节点返回 404，随后就会收到完整的注册信息。这样两侧会重新一致，不需要谁来裁决。</translation>
     </message>
     <message>
         <source>The ZooKeeper sessions on the minority side have expired. Those clients have to open new sessions before their recipes can register them again.</source>
@@ -13612,31 +13612,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Half of the instances crash at once. To Eureka, this looks just like a network failure. It would rather list stale instances than none, so it stops evicting them.</source>
-        <translation>其中一半同时崩溃了。Eureka 分不清这是崩溃还是网络故障，宁要旧实例也不要没有实例：什么都不再剔除。</translation>
+        <translation>一半的实例同时崩溃了。Eureka 分不清这是崩溃还是网络故障，宁可保留过时的实例，于是不再剔除。</translation>
     </message>
     <message>
         <source>After a while, Eureka recalculates the threshold from the number of registered instances. That number still includes the crashed ones, so they stay on the list.</source>
-        <translation>过一会儿重新计算阈值：按已注册的实例计算，而崩溃的实例也还注册着，于是它们留了下来。</translation>
+        <translation>过一会儿，Eureka 按已注册的实例重新计算阈值。崩溃的实例也还在注册表里，所以仍然不会被剔除。</translation>
     </message>
     <message>
         <source>C3 crashes. Until C3&apos;s session expires, C2&apos;s list still includes an instance that doesn&apos;t respond.</source>
-        <translation>C3 崩溃了。只要它的会话还在，C2 找到的就是一个不会应答的实例。</translation>
+        <translation>C3 崩溃了。在它的会话过期之前，C2 仍会查到这个已无法应答的实例。</translation>
     </message>
     <message>
         <source>The next write would need the highest possible counter value, which ZooKeeper never uses. Instead, the leader will step down so that a new epoch can begin.</source>
-        <translation>下一次写入将要用到最后一个编号，而它从不使用：leader 将退位，让新的 epoch 开始。</translation>
+        <translation>下一次写入将用到计数器的最大值，而 ZooKeeper 从不使用这个值：leader 将退位，以便开启新的 epoch。</translation>
     </message>
     <message>
         <source>Now the disk fills up on S3, the leader. Before any client writes, S3 will start a new election. Which server will end up as the leader?</source>
-        <translation>现在 leader S3 的磁盘满了。在有人写入之前，它将再寻找一次 leader。之后谁是 leader？</translation>
+        <translation>现在 leader S3 的磁盘满了。还没有新的写入，S3 就将重新参加选举。之后谁是 leader？</translation>
     </message>
     <message>
         <source>S3 was reelected, but a new leader must first write a snapshot. The disk was full, so the process exited. S2 is the leader now. Next, someone frees up space on S3, but this time the server also needs a restart.</source>
-        <translation>S3 退位后再次当选。但新的 leader 首先要写快照：没有空间，它的进程就结束了。现在由 S2 领导。接下来有人为 S3 腾出空间；这一次必须重新启动它。</translation>
+        <translation>S3 退位后再次当选。但新 leader 首先要写快照，而磁盘已满，进程只好退出。现在 S2 是 leader。接下来有人为 S3 腾出空间，这一次必须重启。</translation>
     </message>
     <message>
         <source>S1&apos;s last zxid is older than any transaction in the leader&apos;s memory. When S1 starts, the leader will read the missing transactions from its log on disk.</source>
-        <translation>S1 比 leader 内存中的一切都旧。S1 启动后，leader 将改从磁盘上的事务日志接着读。</translation>
+        <translation>S1 缺少的事务比 leader 内存里保留的还早。S1 启动后，leader 将改从磁盘上的事务日志读取。</translation>
     </message>
     <message>
         <source>Some of the transactions that S1 missed are no longer in the leader&apos;s memory, and syncing from the on-disk log is disabled here. So S1 will receive the whole tree.</source>
@@ -13644,7 +13644,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 wakes up and still believes that it is the leader of epoch 1, but it has no followers left. It will soon notice and become a follower itself.</source>
-        <translation>S3 醒来，还以为自己领导着 epoch 1。没有谁听它的；它很快就会发现，成为 follower。</translation>
+        <translation>S3 解冻后，还以为自己是 epoch 1 的 leader，却已没有 follower。S3 很快就会发现，并成为 follower。</translation>
     </message>
     <message>
         <source>C3 crashes. No one notices until its session expires.</source>
@@ -13652,7 +13652,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 has to discard 1.3 through 1.9. The new leader has sent TRUNC, which tells S2 to truncate its log.</source>
-        <translation>S2 必须忘掉 1.3 到 1.9：新的 leader 已发出 TRUNC，截断它的事务日志。</translation>
+        <translation>S2 必须丢弃 1.3 到 1.9：新 leader 已发出 TRUNC，截断 S2 的事务日志。</translation>
     </message>
     <message>
         <source>Three of the five servers elect S3. Then S3 crashes. The other two start a second election round, but they can&apos;t form a quorum.</source>
@@ -13668,19 +13668,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, C1 releases the lock. Only C2 is watching C1&apos;s znode, so it will take just one notification and one read for C2 to get the lock.</source>
-        <translation>接下来 C1 释放锁。只有 C2 监听着那个 znode：一个通知，读一次子节点，就会轮到 C2。</translation>
+        <translation>接下来 C1 释放锁。只有 C2 监听着 C1 的节点，所以只需一次通知、读一次子节点，就轮到 C2。</translation>
     </message>
     <message>
         <source>Next, the clients do the same thing with a naive lock. All seven waiting clients will watch the holder&apos;s znode.</source>
-        <translation>接下来再用朴素锁来一遍：等待的七个客户端将全都监听持有者。</translation>
+        <translation>接下来换成朴素锁再来一遍：等待的七个客户端将全都监听持有者。</translation>
     </message>
     <message>
         <source>Next, C1 releases the lock. All seven clients will wake up and read the children, but only one will get the lock. The other six will go back to watching the new holder.</source>
-        <translation>接下来 C1 释放锁：七个将同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
+        <translation>接下来 C1 释放锁：七个客户端将同时被唤醒，全都重新读取，其中六个白读一场，只好转而监听下一个持有者。</translation>
     </message>
     <message>
         <source>Both clients have released their locks, so the parents are now empty. Once a minute, the leader looks for empty containers and deletes them.</source>
-        <translation>两者都释放了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
+        <translation>两个客户端都释放了锁，父节点下已没有子节点。leader 每分钟检查一次，删除空的容器节点。</translation>
     </message>
     <message>
         <source>Next, C3 crashes. Its znode will stay until the leader expires the session, and no one in line will notice before then.</source>
@@ -13696,19 +13696,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Some clients crash while they are waiting. The line starts moving again as soon as their sessions expire.</source>
-        <translation>其中几个在等待时崩溃；它们的会话一过期，其余的就继续轮流。</translation>
+        <translation>有几个客户端在等待时崩溃；等这些会话过期后，其余的继续轮流持有锁。</translation>
     </message>
     <message>
         <source>C2 releases the lock, and C1 gets it. But C1&apos;s znode belongs to the old session, which no one is keeping alive.</source>
-        <translation>C2 释放锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
+        <translation>C2 释放锁，C1 获得了锁，凭的却是旧会话的节点，而那个会话已经无人维持。</translation>
     </message>
     <message>
         <source>The disks on S1 and S2 are now slow. S3 proposes C1&apos;s create and waits for an ACK from either follower. Before one arrives, S1 crashes.</source>
-        <translation>S1 和 S2 的磁盘现在很慢：S3 对 C1 的请求发出提议，等待其中先完成的一个。在此之前 S1 崩溃了。</translation>
+        <translation>S1 和 S2 的磁盘现在很慢。S3 为 C1 的请求发出提议，等其中一台先写完。还没等到，S1 就崩溃了。</translation>
     </message>
     <message>
         <source>C1 freezes for a long time, just as it is about to write again. The leader stops hearing from the client and expires its session.</source>
-        <translation>一次长暂停：C1 被冻结了，它正要再写一次。leader 收不到这个会话的消息，判定它过期。</translation>
+        <translation>C1 正要再写一次，却遇到长时间停顿，被冻结了。leader 收不到消息，判定会话过期。</translation>
     </message>
     <message>
         <source>C2 releases its lock, and 199 clients are notified and read the children. Only one gets the lock. The rest woke up for nothing and have to set a new watch.</source>
@@ -13724,27 +13724,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only one notification arrived, so there is one entry in the EventThread&apos;s queue. The three watchers are called one after another, and each takes a second.</source>
-        <translation>来了一次通知，EventThread 的队列里是一个条目，它的三个 Watcher 依次被调用，每个一秒。</translation>
+        <translation>只来了一次通知，EventThread 的队列里也只有一项，三个 Watcher 依次被调用，每个耗时一秒。</translation>
     </message>
     <message>
         <source>The leader doesn&apos;t have S3&apos;s last transaction, and the next one in the leader&apos;s log is from a different epoch. TRUNC can&apos;t be used in that case, so S3 will get a full snapshot.</source>
-        <translation>leader 不认识 S3 的最后一个事务，而 leader 的下一个事务属于另一个 epoch：事务日志不能截断，S3 将收到全部内容。</translation>
+        <translation>leader 没有 S3 的最后一个事务，而 leader 的下一个事务属于另一个 epoch，所以不能只截断日志，S3 将收到完整的快照。</translation>
     </message>
     <message>
         <source>Next, S3 comes back. Its log has one entry that the leader doesn&apos;t have, so TRUNC will roll the log back to the last transaction they share.</source>
-        <translation>接下来 S3 回来。它的事务日志比 leader 多一个事务：TRUNC 将把它截断到最后一个共同的事务。</translation>
+        <translation>接下来 S3 回来。S3 比 leader 多一个事务，TRUNC 将把日志截断到两者最后一个共同的事务。</translation>
     </message>
     <message>
         <source>A one-way cut: the other direction goes silent, too</source>
-        <translation>单向切断：另一个方向也会沉默</translation>
+        <translation>单向切断：反方向也会中断</translation>
     </message>
     <message>
         <source>C1 is frozen in a long garbage collection pause. The connection is still open and the kernel still receives packets for it, but C1 sends no pings.</source>
-        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但没有人发 ping。</translation>
+        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但不再发 ping。</translation>
     </message>
     <message>
         <source>The write is applied anyway. The session also survives, because the server received the pings even though it didn&apos;t reply to them.</source>
-        <translation>写入仍然执行了，会话也还在：它的 ping 虽然没有得到应答，但服务器已经收到。</translation>
+        <translation>写入仍然执行了，会话也还在：ping 虽然没有得到应答，但服务器已经收到。</translation>
     </message>
     <message>
         <source>Next, S4 and S5 come back with the uncommitted proposal still in their logs. Both logs will be truncated to match the leader&apos;s.</source>
@@ -13752,23 +13752,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S5 loses power, and the other four servers notice at the same time. S4 has the newest zxid, so it wins the election, and everything in its log is committed.</source>
-        <translation>S5 断电，剩下的四台同时察觉。S4 的 zxid 最新，所以它赢得选举，它事务日志里的提议随之提交。</translation>
+        <translation>S5 断电，剩下的四台同时察觉。S4 的 zxid 最新，所以当选，其日志里的提议随之提交。</translation>
     </message>
     <message>
         <source>A queue: the client that deletes the first znode gets the element</source>
-        <translation>队列：谁删除了最小的元素，谁就取走了它</translation>
+        <translation>队列：谁删除了编号最小的节点，谁就取走了元素</translation>
     </message>
     <message>
         <source>The connection breaks, and a reply is lost. The client can&apos;t tell from the znode names whether its element was added, so it retries. Now the element is in the queue twice.</source>
-        <translation>应答随连接丢失：元素加进去了吗？名字里看不出来。再放一次，它就出现了两次。</translation>
+        <translation>连接断开，应答丢了，元素到底加进去没有？从节点名看不出来。再放一次，就重复了。</translation>
     </message>
     <message>
         <source>The writer releases the lock. Both readers were watching the writer&apos;s znode, so they wake up together and share the lock.</source>
-        <translation>写者释放。两个读者被它们共同监听的那个 znode 唤醒，两个都持有。</translation>
+        <translation>写锁释放了。两个等读锁的客户端监听的是同一个节点，所以一起被唤醒，都获得了读锁。</translation>
     </message>
     <message>
         <source>C2&apos;s read immediately returns the old value from S1&apos;s local tree. C1&apos;s read has to wait, because it is queued behind a write from the same session.</source>
-        <translation>C2 的读立刻由 S1 自己的树应答：旧值。C1 的读必须等待：在它会话的队列里，C1 的写排在前面。</translation>
+        <translation>S1 立刻用本地数据应答 C2，读到的是旧值。C1 的读请求则必须等待，因为同一会话的写请求排在前面。</translation>
     </message>
     <message>
         <source>No server is running. C1 will try the servers on its list one by one, starting with S2. Until it has connected for the first time, it pauses for only 100 ms between attempts.</source>
@@ -13776,7 +13776,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, S1 and S2 come back and then freeze, so they will accept connections but never reply. C1 will give up on each one after a third of its session timeout.</source>
-        <translation>接下来 S1 和 S2 重新启动后就被冻结：它们会接受连接，但不应答。C1 对每一台等到超时的三分之一就放弃。</translation>
+        <translation>接下来 S1 和 S2 重新启动后就被冻结：它们会接受连接，但不应答。每台 C1 只等三分之一的超时时间，就换下一台。</translation>
     </message>
     <message>
         <source>C1&apos;s process crashes. That closes its connection but not its session, so its ephemeral znode stays.</source>
@@ -13784,23 +13784,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, S1 comes back. Every transaction that S1 missed is still in the leader&apos;s memory, so the leader will send only those transactions.</source>
-        <translation>接下来 S1 回来。S1 缺少的，leader 内存里都还有，将只发送这些。</translation>
+        <translation>接下来 S1 回来。S1 缺少的事务都还在 leader 的内存里，所以只需补发这些。</translation>
     </message>
     <message>
         <source>All requests share a single queue for the logging thread, and the disk is now slow. Next, C1 writes and C2 reads. How long will C2 have to wait?</source>
-        <translation>它的所有请求排成一队，由写日志的那个线程处理。现在磁盘很慢。接下来 C1 写入，C2 只读：C2 要等多久？</translation>
+        <translation>所有请求排成一队，由写日志的线程处理。现在磁盘很慢。接下来 C1 写入，C2 只读取。C2 要等多久？</translation>
     </message>
     <message>
         <source>Pings wait in the same queue. When the disk hangs and C1 writes again, even C2 stops getting replies.</source>
-        <translation>ping 也排在同一队里。磁盘卡住，C1 再写一次，C2 也什么都听不到。</translation>
+        <translation>ping 也排在同一个队列里。磁盘卡住后，C1 再写一次，C2 也收不到任何消息了。</translation>
     </message>
     <message>
         <source>S1 has appended the proposal to its log but hasn&apos;t synced it to disk yet, so it hasn&apos;t sent an ACK. The ACK will arrive too late to matter.</source>
-        <translation>S1 的事务日志里有这个提议，但还没落盘，所以它没有确认。它迟到的确认不会改变什么。</translation>
+        <translation>S1 已把这个提议写入日志，但还没落盘，所以没有发 ACK。迟到的 ACK 不会影响结果。</translation>
     </message>
     <message>
         <source>Each fsync on the leader now takes two seconds. The leader doesn&apos;t have to wait for its own disk, because ACKs from two followers are enough for a quorum.</source>
-        <translation>leader 自己的 fsync 现在要两秒。它不等自己：两个 follower 的确认就过半了。</translation>
+        <translation>leader 自己的 fsync 现在要两秒。leader 不必等自己落盘，两个 follower 的 ACK 就已过半。</translation>
     </message>
     <message>
         <source>The leader&apos;s own ACK arrives two seconds later, long after the transaction was committed.</source>
@@ -13808,11 +13808,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The sync request goes to the leader, and its reply comes back only after all earlier commits have arrived.</source>
-        <translation>sync 发到 leader，再排在此前所有提交之后回来。</translation>
+        <translation>sync 先发到 leader，应答排在此前所有的 COMMIT 之后返回。</translation>
     </message>
     <message>
         <source>Each server will vote for itself first. All the logs are empty, so the server id breaks the tie, and every server will end up voting for S5.</source>
-        <translation>每台服务器将先投自己。历史都是空的，所以由 id 决定，最后每台都会投给 S5。</translation>
+        <translation>每台服务器将先投自己。大家都没有数据，所以比 myid，最后都会投给 S5。</translation>
     </message>
     <message>
         <source>The leader has collected the accepted epochs from a quorum and added 1 to the highest one. The result is epoch 1.</source>
@@ -13820,11 +13820,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 releases its lock, and only one client is notified. Each client will hold the lock briefly and pass it on, until all two hundred have had a turn.</source>
-        <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁将依次经过全部两百个客户端。</translation>
+        <translation>C1 释放锁，只有一个客户端收到通知。每个客户端都只持有片刻，两百个客户端将依次拿到锁。</translation>
     </message>
     <message>
         <source>The write survived because it had already reached S4, the new leader. All C1 knows is that its connection dropped.</source>
-        <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
+        <translation>这次写入还在，因为新 leader S4 收到过它。C1 只知道连接断了。</translation>
     </message>
     <message>
         <source>A write that returned OK is safe. A write that got no reply may be kept or lost. To find out, the client must sync and read.</source>
@@ -13836,23 +13836,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Yes. C2&apos;s write, 2.1, was applied even though 2.0 from the same leader was not. This violates LocalPrimaryOrder. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader choose?</source>
-        <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
+        <translation>能：C2 的写入是 2.1，已经应用，而同一个 leader 更早的 2.0 却没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
     </message>
     <message>
         <source>S1 has applied 1.4 but skipped 1.3, which violates PrefixConsistency. Now S2 comes back. Will /alive ever be deleted?</source>
-        <translation>S1 交付了 1.4，却从未交付过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
+        <translation>S1 应用了 1.4，却从未应用过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
     </message>
     <message>
         <source>On NEWLEADER, S3 logged the pending proposals and cleared its list of them. Then a COMMIT arrived before UPTODATE, and S3 couldn&apos;t find the proposal, so it had to start over. This keeps happening, which violates treesConverge. When will S3 manage to join?</source>
-        <translation>S3 收到了在途的写入，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
+        <translation>S3 先收到在途的提议，再收到 NEWLEADER，于是把提议全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
     </message>
     <message>
         <source>Yes. S3 mistook the first ACK for the NEWLEADER ACK and ignored it because its zxid was wrong. A quorum is running, but no leader is established, and C1 can&apos;t connect. This violates leaderElected. How long will it last?</source>
-        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
+        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式上任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
         <source>Next, C1 creates /app. Will the leader wait for all five ACKs before it commits?</source>
-        <translation>接下来 C1 创建 /app。leader 会等齐五个 ACK 才提交吗？</translation>
+        <translation>接下来 C1 创建 /app。leader 要等齐五个 ACK 才提交吗？</translation>
     </message>
     <message>
         <source>Does a fourth server help?</source>
@@ -13864,7 +13864,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both ensembles have committed the write. With four servers, the leader sent more packets and waited for one more ACK.</source>
-        <translation>两边都已提交。有四台服务器时，leader 发送的数据包更多，还多等了一个 ACK。</translation>
+        <translation>两边都已提交。四台服务器的那一边，leader 发送的数据包更多，还多等了一个 ACK。</translation>
     </message>
     <message>
         <source>S1 has crashed, but both ensembles have committed another write, because 2 of 3 and 3 of 4 are still quorums.</source>
@@ -13884,7 +13884,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three voters</source>
-        <translation>三台投票</translation>
+        <translation>三台投票服务器</translation>
     </message>
     <message>
         <source>One branch has three voters. The other adds two observers, S4 and S5, which are 50 ms away. In that branch, C2 is connected to S4.</source>
@@ -13912,7 +13912,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Five voters</source>
-        <translation>五台投票</translation>
+        <translation>五台投票服务器</translation>
     </message>
     <message>
         <source>A quorum is more than half of the servers: 2 of 3, 3 of 4, or 3 of 5. Next, C1 writes in both branches.</source>
@@ -13996,7 +13996,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The id decided this election only because all the histories were equal. Lessons 1 and 2 show cases where it doesn&apos;t.</source>
-        <translation>myid 能起作用，只因为大家的历史都相同。它什么时候不起作用，见第 1、2 课。</translation>
+        <translation>myid 能起作用，只因为大家的数据一样新。什么时候不起作用，见第 1、2 课。</translation>
     </message>
     <message>
         <source>Every server must have a write before it counts.</source>
@@ -14144,7 +14144,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3&apos;s log ends at 1.1, so S2 also has the newer log</source>
-        <translation>S3 的日志只到 1.1，于是 S2 的日志也较新</translation>
+        <translation>S3 的日志只到 1.1，这样 S2 的日志也比 S3 新</translation>
     </message>
     <message>
         <source>S3, with the newer log</source>
@@ -14292,7 +14292,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only two trees</source>
-        <translation>两棵有</translation>
+        <translation>有两棵</translation>
     </message>
     <message>
         <source>A write is visible on a follower once it sends its ACK.</source>
@@ -14304,7 +14304,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only one tree</source>
-        <translation>一棵有</translation>
+        <translation>只有一棵</translation>
     </message>
     <message>
         <source>Point to one server&apos;s log and then to its tree. Most students say two, because two servers make a quorum.</source>
@@ -14520,7 +14520,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Did C1 ever get an OK? And whose history wins when S3 rejoins the others?</source>
-        <translation>C1 收到过 OK 吗？S3 重新加入时，以谁的历史为准？</translation>
+        <translation>C1 收到过 OK 吗？S3 重新加入时，以谁的日志为准？</translation>
     </message>
     <message>
         <source>Here, a snapshot (SNAP) replaced S3&apos;s tree. If there had been no write in epoch 2, TRUNC would have truncated its log instead.</source>
@@ -14528,7 +14528,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 phones C2 with the news. Next, C2 reads the price from S1. What will C2 get?</source>
-        <translation>C1 打电话告诉了 C2，接下来 C2 从 S1 读取价格。C2 会得到什么？</translation>
+        <translation>C1 打电话告诉了 C2，接下来 C2 从 S1 读取价格。C2 会读到什么？</translation>
     </message>
     <message>
         <source>The new price, 20</source>
@@ -14596,7 +14596,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A sync doesn&apos;t make the COMMIT travel faster. So what can it do, and whose requests does it affect?</source>
-        <translation>sync 不会让 COMMIT 跑得更快。那它能做什么？又是对谁的请求？</translation>
+        <translation>sync 不会让 COMMIT 跑得更快。那它能做什么？对哪个客户端有效？</translation>
     </message>
     <message>
         <source>Both clients are connected to S1, so many students expect both to get 20. Have the class watch which reply arrives first.</source>
@@ -14628,7 +14628,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C3 first writes 1.6, which doesn&apos;t reach S2, so C3 is ahead</source>
-        <translation>C3 先写入 1.6，而 S2 没有收到，于是 C3 的 zxid 更大</translation>
+        <translation>C3 先写了一次（1.6），而 S2 没有收到，于是 C3 的 zxid 更大</translation>
     </message>
     <message>
         <source>Point to the two zxids again: this time the server is ahead. Some students conclude that the two must be equal.</source>
@@ -15008,7 +15008,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 has truncated its log, removing 1.3 through 1.9. These writes never reached a quorum, so none of them were committed.</source>
-        <translation>S2 已从日志中截掉 1.3 到 1.9。这些写入从未到达过半服务器，所以都没有提交过。</translation>
+        <translation>S2 已从日志中截掉 1.3 到 1.9。这些写入从未写到过半服务器上，所以都没有提交过。</translation>
     </message>
     <message>
         <source>Does a write have to reach more than half of the followers?</source>
@@ -15052,7 +15052,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, S2 crashes, too. Five seconds later, C1 reads /a from S3. What will it get?</source>
-        <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。它会得到什么？</translation>
+        <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。结果是什么？</translation>
     </message>
     <message>
         <source>S2 does not crash</source>
@@ -15176,7 +15176,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Now the shop has crashed, and C2&apos;s call to it has failed. Nothing updates the cache until ZooKeeper is back.</source>
-        <translation>现在商店崩溃了，C2 白白调用了一次。在 ZooKeeper 恢复之前，这份缓存不会再更新。</translation>
+        <translation>现在商店崩溃了，C2 的调用失败了。在 ZooKeeper 恢复之前，这份缓存不会再更新。</translation>
     </message>
     <message>
         <source>Does a read after sync always return the latest value?</source>
@@ -15188,7 +15188,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 is still connected to S3. Next, C1 sends a sync and reads the price. What will it get?</source>
-        <translation>C1 仍然连着 S3。接下来它先发 sync，再读价格。它会得到什么？</translation>
+        <translation>C1 仍然连着 S3。接下来它先发 sync，再读价格。会读到什么？</translation>
     </message>
     <message>
         <source>A read after sync always returns the latest value.</source>
@@ -15196,7 +15196,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No value at all</source>
-        <translation>得不到任何值</translation>
+        <translation>读不到任何值</translation>
     </message>
     <message>
         <source>A sync needs a quorum, like a write.</source>
@@ -15292,7 +15292,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The new server knows only the current state of its tree. What can it tell from that?</source>
-        <translation>新的服务器只有此刻的数据树。它能从中看出什么？</translation>
+        <translation>新连上的服务器只有当前的数据树，从中能看出哪些变化？</translation>
     </message>
     <message>
         <source>/job was created again, and this time C1 was notified: the watch survived the disconnect.</source>
@@ -15312,7 +15312,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Reject it with an error</source>
-        <translation>拒绝它</translation>
+        <translation>拒绝这个请求</translation>
     </message>
     <message>
         <source>Redirect C1 to the leader</source>
@@ -15324,7 +15324,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Forward it to the leader</source>
-        <translation>把它转发给 leader</translation>
+        <translation>转发给 leader</translation>
     </message>
     <message>
         <source>Does a client know which server is the leader?</source>
@@ -15340,7 +15340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>only S1 has a history (epoch 1, with one write)</source>
-        <translation>只有 S1 有历史：epoch 1 和一次写入</translation>
+        <translation>只有 S1 有数据：epoch 1 的一次写入</translation>
     </message>
     <message>
         <source>S1 and S2 both vote for S2, in round 1. The round, or logical clock, counts a server&apos;s attempts to elect a leader.</source>
@@ -15376,11 +15376,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write 1.4 set the price to 10. Each client remembers the highest zxid it has seen. S1 is 400 ms away from the leader.</source>
-        <translation>价格是 10，由 1.4 写入。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
+        <translation>价格是 10（zxid 1.4）。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
     </message>
     <message>
         <source>Write 1.5 set the price to 20. C2 has read the new price, but C3 hasn&apos;t. The write has not reached S1 yet.</source>
-        <translation>写入 1.5 把价格改成了 20。C2 已经读到新价格，C3 还没有再读。这次写入还没有到达 S1。</translation>
+        <translation>价格已改为 20（zxid 1.5）。C2 已经读到新价格，C3 还没有再读。这次写入还没有到达 S1。</translation>
     </message>
     <message>
         <source>Why was C2 turned away? Could C3 run into the same problem?</source>
@@ -15532,7 +15532,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three servers have the write on disk and have acknowledged it, so the leader commits without waiting for the other two.</source>
-        <translation>三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
+        <translation>三台服务器已落盘并确认，写入提交。leader 不等另外两台。</translation>
     </message>
     <message>
         <source>S2 has just crashed, which triggers a new election</source>
@@ -15648,7 +15648,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 moved on to a server that has 1.5 and read the price again. It is still 20.</source>
-        <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
+        <translation>C2 在服务器列表里找到一台已到 1.5 的服务器，读到的仍是 20。</translation>
     </message>
     <message>
         <source>Next, C1 releases the lock. How many of the three waiting clients will wake up and read the list of znodes?</source>
@@ -15664,7 +15664,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 has created its own /shop, and this one stays. If you&apos;re sure the old process is gone, delete its znode and re-create it.</source>
-        <translation>C2 创建了自己的 /shop，这一个会一直在。如果确定旧进程已经结束，就删除它的 znode，再创建自己的。</translation>
+        <translation>C2 重新创建了 /shop，这次节点属于 C2，不会再消失。如果确定旧进程已经结束，就先删除旧节点，再创建自己的。</translation>
     </message>
     <message>
         <source>A Java client loses its watches when it disconnects.</source>
@@ -15708,7 +15708,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum has copied S5&apos;s history, so S5 is the leader. All the disks were empty, so the largest id won.</source>
-        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
+        <translation>过半服务器已与 S5 完成同步，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
     </message>
     <message>
         <source>An entry still counts after it is removed from the log.</source>
@@ -15788,7 +15788,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/tea is gone: S3 has copied the history of its leader, S2. The write was never committed, so no promise to C1 was broken.</source>
-        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
+        <translation>/tea 被丢弃了：S3 已跟随 S2，日志也与 S2 一致。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
     </message>
     <message>
         <source>Point to each registry&apos;s last reply to C2. After lesson 11, many students expect both to reply. But S1 serves reads only while it is following a leader.</source>
@@ -15808,7 +15808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has stepped down. To be sure it gets the latest value, a client should write something, wait for the OK, and then read.</source>
-        <translation>S3 已经退位。要确保读到最新值，客户端应当先自己写一次，等到 OK，然后再读。</translation>
+        <translation>S3 已经退位。要确保读到最新值，客户端应当先自己写一次，收到 OK，然后再读。</translation>
     </message>
     <message>
         <source>S3 is back. With two data centers, losing one can stop ZooKeeper. With three (2 + 2 + 1 servers), any one of them can fail.</source>
@@ -15924,7 +15924,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A follower always ends up with its leader&apos;s data.</source>
-        <translation>leader 有的，follower 总能得到。</translation>
+        <translation>leader 有的数据，follower 总能同步到。</translation>
     </message>
     <message>
         <source>S1 and S2 lose their disks, so the leader sends them everything</source>
@@ -15984,7 +15984,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server that acknowledges a configuration also has every earlier write. S1 learns the new configuration from S4&apos;s and S5&apos;s votes.</source>
-        <translation>确认了配置的服务器，也拥有它之前的所有写入。S1 从 S4 和 S5 的选票得知新配置。</translation>
+        <translation>服务器确认了新配置，就说明已有此前的所有写入。S1 从 S4 和 S5 的选票得知新配置。</translation>
     </message>
     <message>
         <source>S4 and S5 have lost their leader. Who else do they need for a quorum in their own configuration?</source>
@@ -16016,7 +16016,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader rejects the change, since only two of the five are up. S1, S4, and S5 could form a quorum that lacks the payment.</source>
-        <translation>它拒绝：五台中只有两台已连接。否则 S1、S4 和 S5 就能过半，却都没有这笔付款。</translation>
+        <translation>leader 拒绝了：五台中只连上了两台。否则 S1、S4 和 S5 就能过半，却都没有这笔付款。</translation>
     </message>
     <message>
         <source>The right approach is to start the new servers first. They receive all the data but can&apos;t vote yet.</source>
@@ -16052,7 +16052,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Add one server at a time, and restart every server before adding the next. Or use reconfig, which needs old and new quorums.</source>
-        <translation>每次只加一台服务器，所有服务器都按新配置重启后再加下一台。或者使用 reconfig：新旧配置中都必须有过半服务器同意。</translation>
+        <translation>每次只加一台服务器，所有服务器都按新配置重启后再加下一台。或者使用 reconfig：新旧两份配置都必须过半同意。</translation>
     </message>
     <message>
         <source>All three writes are committed. They set /a to “one”, “two”, and “new”, in that order. S1 has logged them all but is still applying the first.</source>
@@ -16088,7 +16088,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>It gets “one”. The read waits for the write in progress but not for the later ones, so it is both slow and stale.</source>
-        <translation>读到“one”。应用写入期间，读取要等待，但不等所有已提交的写入。它既慢，又仍是旧的。</translation>
+        <translation>读到“one”。应用写入期间，读请求要等待，但不会等所有已提交的写入。所以这次读取既慢，读到的又是旧值。</translation>
     </message>
     <message>
         <source>New servers get only the writes made after they join.</source>
@@ -16476,7 +16476,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A write needs two of the three servers. Which two can still talk to each other?</source>
-        <translation>一次写入需要三台服务器中的两台。还有哪两台能互相通信？</translation>
+        <translation>一次写入需要三台服务器中的两台确认。还有哪两台能互相通信？</translation>
     </message>
     <message>
         <source>Right-click S3 and cut it off from all others. Then do the same for S2.</source>
@@ -16496,7 +16496,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With equal logs, the largest id wins. But does an election wait for every server?</source>
-        <translation>日志相同时，myid 最大的获胜。但选举会等待每一台服务器吗？</translation>
+        <translation>日志相同时，myid 最大的胜出。但选举会等待每一台服务器吗？</translation>
     </message>
     <message>
         <source>Start S1, S2, and S3, and play until there is a leader. Then start the other two and play again.</source>
@@ -16576,11 +16576,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server answers a read from its own tree. Does a commit need every server?</source>
-        <translation>服务器用自己的数据树应答读请求。一次提交需要每一台服务器吗？</translation>
+        <translation>读请求由服务器在本地处理。提交需要所有服务器都确认吗？</translation>
     </message>
     <message>
         <source>Keep the write away from C2&apos;s server, and read before that server notices.</source>
-        <translation>别让写入到达 C2 所连的服务器，并在那台服务器察觉之前读取。</translation>
+        <translation>别让写入同步到 C2 所连的服务器，并在那台服务器察觉之前读取。</translation>
     </message>
     <message>
         <source>Right-click S1 and cut it off. Without clicking Play, click Write. After the OK, click C2 and then Read.</source>
@@ -16620,7 +16620,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Right-click C1 and freeze it. Then play until its session expires.</source>
-        <translation>右键单击 C1 并冻结它，然后播放到它的会话过期。</translation>
+        <translation>右键单击 C1 并冻结它，然后播放到C1 的会话过期。</translation>
     </message>
     <message>
         <source>A paused client can lose its lock without knowing it, so the protected resource must check a fencing token.</source>
@@ -16628,7 +16628,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Slip past a watcher</source>
-        <translation>躲过 Watcher</translation>
+        <translation>让 Watcher 漏掉一次变化</translation>
     </message>
     <message>
         <source>C2 watches the price and reads it after each notification. Make C2 skip a price.</source>
@@ -16640,7 +16640,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Send a client back in time</source>
-        <translation>让客户端回到过去</translation>
+        <translation>让客户端读到倒退的数据</translation>
     </message>
     <message>
         <source>Make one client read a new price, and then the old one.</source>
@@ -16668,7 +16668,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A follower that has missed a few writes gets just those (DIFF). What if it has nothing to build on?</source>
-        <translation>只缺几次写入的 follower 只会收到这几次写入（DIFF）。如果它什么基础都没有呢？</translation>
+        <translation>只缺几次写入的 follower 只会收到这几次写入（DIFF）。如果它一点数据都没有呢？</translation>
     </message>
     <message>
         <source>Crash S1. Right-click it, and delete all of its files under Files on disk. Then start it and play.</source>
@@ -16676,7 +16676,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A leader sends a snapshot when it cannot continue a follower&apos;s history from its own log.</source>
-        <translation>当 leader 无法用自己的日志接上 follower 的历史时，就会发送快照。</translation>
+        <translation>leader 的日志接不上 follower 的日志时，就会发送快照。</translation>
     </message>
     <message>
         <source>Make S1 the leader</source>
@@ -16688,7 +16688,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 needs a write that its only rival has missed.</source>
-        <translation>S1 需要一次它唯一的对手没有收到的写入。</translation>
+        <translation>要有一次写入，S1 收到了，而它唯一的对手没收到。</translation>
     </message>
     <message>
         <source>Crash S2, and click Write. After the OK, crash S3, start S2, and play.</source>
@@ -16696,7 +16696,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Votes compare the epoch, then the zxid, and only then the id, so the newest history wins.</source>
-        <translation>选票先比较 epoch，再比较 zxid，最后才比较 myid，所以历史最新的获胜。</translation>
+        <translation>选票先比较 epoch，再比较 zxid，最后才比较 myid，所以数据最新的获胜。</translation>
     </message>
     <message>
         <source>An error that worked</source>
@@ -16748,7 +16748,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A crash loses what is not on disk yet. Where is the write when the client gets its OK?</source>
-        <translation>崩溃会丢掉还没落盘的内容。客户端得到 OK 时，这次写入在哪里？</translation>
+        <translation>崩溃会丢掉还没落盘的内容。客户端收到 OK 时，这次写入落盘了吗？</translation>
     </message>
     <message>
         <source>Click Write. Right after the OK, crash all three servers. Then start two of them and play.</source>
@@ -16756,7 +16756,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An OK means that a quorum has the write on disk, and every later quorum includes one of those servers.</source>
-        <translation>OK 表示过半服务器已把写入落盘，而之后的任何过半服务器中都有其中的一台。</translation>
+        <translation>OK 表示过半服务器已把写入落盘，而之后任意一组过半服务器都至少包含其中一台。</translation>
     </message>
     <message>
         <source>Force a TRUNC</source>
@@ -16776,7 +16776,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A discarded write must never come back, so a returning server removes what its new leader does not have.</source>
-        <translation>被丢弃的写入绝不能再次出现，所以归来的服务器要删掉新 leader 没有的内容。</translation>
+        <translation>被丢弃的写入绝不能再次出现，所以重新加入的服务器要删掉新 leader 没有的内容。</translation>
     </message>
     <message>
         <source>Right-click C2 and freeze it. Let C1 write twice, waiting for each OK. Then thaw C2 and play.</source>
@@ -16784,7 +16784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Start over, because S3 steps down after a minute. Click Write, and then Read. Drag C1 onto S3, and click Read again.</source>
-        <translation>先从头开始，因为 S3 一分钟后就会退位。单击“写入”，再单击“读取”。把 C1 拖到 S3 上，再次单击“读取”。</translation>
+        <translation>先单击“从头开始”，因为 S3 一分钟后就会退位。单击“写入”，再单击“读取”。把 C1 拖到 S3 上，再次单击“读取”。</translation>
     </message>
     <message>
         <source>Make S1 the leader, even though it has the smallest id.</source>
@@ -16796,7 +16796,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The OK comes only after a quorum has the write on disk. Every election includes one of those servers, and the newest history wins. Releases before 3.8.5 had recovery bugs that broke this promise.</source>
-        <translation>只有过半服务器把写入落盘后才会有 OK。每次选举都有其中一台参加，而历史最新的获胜。3.8.5 之前的版本有恢复缺陷，会打破这一保证。</translation>
+        <translation>只有过半服务器把写入落盘后才会有 OK。每次选举都有其中一台参加，而数据最新的获胜。3.8.5 之前的版本有恢复缺陷，会打破这一保证。</translation>
     </message>
     <message>
         <source>Empty run</source>
@@ -16812,7 +16812,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 runs alone. It started a snapshot at zxid 0.3 but didn&apos;t stop for it: write 0.4 has just raised /a to version 2.</source>
-        <translation>S1 以单机模式运行。它在 zxid 0.3 时开始写快照，但没有为此停下：写入 0.4 刚把 /a 的版本号变成 2。</translation>
+        <translation>S1 以单机模式运行。它在 zxid 0.3 时开始写快照，但没有为此停下：事务 0.4 刚把 /a 的版本号变成 2。</translation>
     </message>
     <message>
         <source>The snapshot is finished, and it is fuzzy: it is named after 0.3, but it already contains 0.4.</source>
@@ -17116,7 +17116,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>After two crashes and an election, C4 is disconnected again. It is still listed because its session is alive, but it can&apos;t know that.</source>
-        <translation>经过两次崩溃和一次选举，C4 又断开了连接。它的会话还在，所以仍在成员列表里，但它自己无从得知。</translation>
+        <translation>经过两次崩溃和一次选举，C4 又断开了连接。C4 的会话还在，所以仍在成员列表里，只是自己无从得知。</translation>
     </message>
     <message>
         <source>S2&apos;s log now ends at 1.2, like the others. The higher epoch won over the longer log, and no committed write was lost.</source>
@@ -17148,7 +17148,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Twenty seconds later, C2 is still waiting for itself. Its first znode will block the lock for as long as its session lasts.</source>
-        <translation>二十秒过去了，C2 还在等它自己。只要会话不结束，它的第一个节点就会一直堵住这把锁。</translation>
+        <translation>二十秒过去了，C2 还排在自己的第一个节点后面。只要会话不结束，这个节点就会一直堵住这把锁。</translation>
     </message>
     <message>
         <source>C1 has released the lock, and C3 finally has it. Losing its znode cost C3 its place in line, but not its turn.</source>
@@ -17168,7 +17168,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has replaced its tree with the leader&apos;s snapshot. The uncommitted /b is gone, and /c is on every server.</source>
-        <translation>S3 已用 leader 的快照替换了自己的树。未提交的 /b 不见了，每台服务器上都有 /c。</translation>
+        <translation>S3 已用 leader 的快照替换了本地数据。未提交的 /b 不见了，每台服务器上都有 /c。</translation>
     </message>
     <message>
         <source>TRUNC has removed the uncommitted /b from S3&apos;s log. The committed /a is still on every server.</source>
@@ -17232,7 +17232,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader expires all silent sessions at once.</source>
-        <translation>leader 会让所有沉默的会话一起过期。</translation>
+        <translation>leader 会让所有失联的会话一起过期。</translation>
     </message>
     <message>
         <source>That is why ZooKeeper is called CP, and Eureka AP. To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
@@ -17336,7 +17336,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write 1.2 is committed, but only S1 and S3 have it. Next, the leader, S3, crashes.</source>
-        <translation>写入 1.2 已提交，但只有 S1 和 S3 有它。接下来 leader S3 崩溃。</translation>
+        <translation>事务 1.2 已提交，但只有 S1 和 S3 保存了。接下来 leader S3 崩溃。</translation>
     </message>
     <message>
         <source>S1 won the election with its newer zxid, so 1.2 survived, and S2 now has it too.</source>
@@ -17352,7 +17352,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The default watcher, which C1 has had since it was created, got this event.</source>
-        <translation>收到这个事件的，正是 C1 从创建起就有的默认 Watcher。</translation>
+        <translation>收到这个事件的，正是 C1 创建时传入的默认 Watcher。</translation>
     </message>
     <message>
         <source>Can a discarded write come back?</source>
@@ -17360,7 +17360,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 and S2 have recovered without write 1.3, which only S3 has on its disk. Next, S3 starts.</source>
-        <translation>S1 和 S2 已完成恢复，其中没有写入 1.3；它只留在 S3 的磁盘上。接下来 S3 启动。</translation>
+        <translation>S1 和 S2 已完成恢复，都没有事务 1.3；它只留在 S3 的磁盘上。接下来 S3 启动。</translation>
     </message>
     <message>
         <source>S3 had to remove 1.3 before it could serve, so no server has that write anymore.</source>
@@ -17436,7 +17436,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The link to S1 is cut, so the packets for write 1.2 wait. Next, C1 writes again.</source>
-        <translation>通往 S1 的链路被切断，写入 1.2 的数据包正在等待。接下来 C1 再写一次。</translation>
+        <translation>通往 S1 的链路被切断，事务 1.2 的数据包正在等待。接下来 C1 再写一次。</translation>
     </message>
     <message>
         <source>S1&apos;s packets wait in order in its own FIFO queue, while S2 has received both proposals.</source>
@@ -17520,7 +17520,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>What is a lock made of?</source>
-        <translation>锁是用什么做的？</translation>
+        <translation>分布式锁是怎么实现的？</translation>
     </message>
     <message>
         <source>C1 has taken the lock /lock. Next, C2 and C3 ask for it too.</source>
@@ -17564,7 +17564,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>What do the other servers become?</source>
-        <translation>其他服务器会变成什么？</translation>
+        <translation>其他服务器会进入什么状态？</translation>
     </message>
     <message>
         <source>All three servers are LOOKING, and all of them now vote for S3.</source>
@@ -17596,7 +17596,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 replied from its own tree. It could not have asked any other server.</source>
-        <translation>S1 直接用自己的数据应答。它不可能询问其他服务器。</translation>
+        <translation>S1 直接用本地数据应答。链路已断，不可能是问了其他服务器。</translation>
     </message>
     <message>
         <source>Does a read get the newest data?</source>
@@ -17604,7 +17604,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write 1.4 has set /a to “new”, but it has not reached S1. Next, C1 reads /a from S1.</source>
-        <translation>写入 1.4 已把 /a 改为“new”，但还没到达 S1。接下来 C1 从 S1 读取 /a。</translation>
+        <translation>事务 1.4 已把 /a 改为“new”，但还没同步到 S1。接下来 C1 从 S1 读取 /a。</translation>
     </message>
     <message>
         <source>C1 got “old”, from zxid 1.3, although 1.4 is committed. S1 asked nobody.</source>
@@ -17612,7 +17612,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Which server refuses a client?</source>
-        <translation>哪种服务器会拒绝客户端？</translation>
+        <translation>服务器在什么情况下拒绝客户端？</translation>
     </message>
     <message>
         <source>C1 has seen only zxid 1.2, while S2 is at 1.4. Next, C1 reconnects, to S2.</source>
@@ -17716,7 +17716,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Four servers with different histories each vote for themselves.</source>
-        <translation>四台服务器的历史各不相同，它们都先投给自己。</translation>
+        <translation>四台服务器的数据新旧不一，都先投给自己。</translation>
     </message>
     <message>
         <source>Does a vote from another round count?</source>
@@ -17784,7 +17784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two of five servers are down. The leader, S5, has sent a write to the other two.</source>
-        <translation>五台服务器中有两台已停机。leader S5 把一次写入发给了另外两台。</translation>
+        <translation>五台服务器中有两台已停机。leader S5 把提议发给了另外两台。</translation>
     </message>
     <message>
         <source>The write succeeded with three of five servers: S3, S4, and the leader itself.</source>
@@ -17984,7 +17984,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A zxid has 64 bits: 32 for the epoch, and 32 for the counter. Write 1.1 created C1&apos;s session.</source>
-        <translation>zxid 有 64 位：epoch 占 32 位，计数器占 32 位。写入 1.1 创建了 C1 的会话。</translation>
+        <translation>zxid 有 64 位：epoch 占 32 位，计数器占 32 位。1.1 是创建 C1 会话的那次写入。</translation>
     </message>
     <message>
         <source>The leader sends the write to both followers. That message is a PROPOSAL.</source>
@@ -18016,7 +18016,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That server never votes for a history older than its own. So the winner has every committed write.</source>
-        <translation>这台服务器绝不会投给历史比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+        <translation>这台服务器绝不会投给数据比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
     </message>
     <message>
         <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
@@ -18024,7 +18024,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 can send a sync first. It goes to the leader and back, and C2&apos;s next read waits for it.</source>
-        <translation>C2 可以先发一个 sync。它到 leader 那里走一个来回，C2 的下一次读取会等它回来。</translation>
+        <translation>C2 可以先发一个 sync。sync 要到 leader 那里走一个来回，C2 的下一次读取会等它返回。</translation>
     </message>
     <message>
         <source>Only C2 got 20. Its sync came back after the COMMIT. C3&apos;s read didn&apos;t wait.</source>
@@ -18040,7 +18040,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A watch asks the server for one notification: a short message that the znode has changed.</source>
-        <translation>监听是向服务器要一次通知：一条简短的消息，只说 znode 变了。</translation>
+        <translation>设置监听，就是让服务器在 znode 变化时通知一次。通知很短，只说它变了。</translation>
     </message>
     <message>
         <source>A watch works in three steps: the client sets it, the server triggers it, and the client calls its watcher. The calls getData, exists, and getChildren can set one. Show everything shows these steps.</source>
@@ -18068,7 +18068,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A lock is a line of znodes. Each client watches the one ahead, and checks again when woken.</source>
-        <translation>锁就是一队 znode。每个客户端监听前一个，被唤醒后再检查一次。</translation>
+        <translation>锁的本质是 znode 排队：每个客户端监听前一个，被唤醒后再检查一次。</translation>
     </message>
     <message>
         <source>Why several servers?</source>
@@ -18160,11 +18160,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 is refused, because /job already exists. So C2 leaves the invoices to C1.</source>
-        <translation>C2 被拒绝了，因为 /job 已经存在。于是 C2 把账单留给 C1 去发。</translation>
+        <translation>C2 被拒绝了，因为 /job 已经存在。于是账单由 C1 来发。</translation>
     </message>
     <message>
         <source>C2 asks to be told the next time /job changes. That request is a watch.</source>
-        <translation>C2 请服务器在 /job 下次变化时告诉它。这种请求叫监听。</translation>
+        <translation>C2 告诉服务器：/job 一有变化就通知我。这种请求叫监听。</translation>
     </message>
     <message>
         <source>Each client keeps telling the server that it&apos;s still there. That keeps its session open.</source>
@@ -18304,7 +18304,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 and C3 use S1. A server answers reads by itself, from its own tree.</source>
-        <translation>C2 和 C3 连接着 S1。服务器用自己的树独自应答读取。</translation>
+        <translation>C2 和 C3 连接着 S1。读请求由服务器在本地处理。</translation>
     </message>
     <message>
         <source>C2 still has 10. A notification says what changed, but not the new value.</source>
@@ -18400,7 +18400,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In an election, the newest history wins: by the last epoch joined, then by zxid, then by id.</source>
-        <translation>选举时，历史最新的胜出：先比最近加入的 epoch，再比 zxid，最后比 myid。</translation>
+        <translation>选举时，数据最新的胜出：先比最近进入的 epoch，再比 zxid，最后比 myid。</translation>
     </message>
     <message>
         <source>All three are committed, because S2 and S3 are a quorum. During a short cut, S1&apos;s messages wait in order.</source>
@@ -18420,7 +18420,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 won: it had joined epoch 2, and S3 only epoch 1. S3 has just copied 2.1.</source>
-        <translation>S1 胜出：它加入过 epoch 2，S3 只到 epoch 1。S3 刚刚复制了 2.1。</translation>
+        <translation>S1 胜出：它进入过 epoch 2，而 S3 只到 epoch 1。S3 刚刚补上了 2.1。</translation>
     </message>
     <message>
         <source>S3 has caught up. Leaders come and go, but the zxid orders all committed writes.</source>
@@ -18452,7 +18452,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 reads the latest price, 30, and sets a new watch. It never saw 20.</source>
-        <translation>C2 读到了最新的价格 30，并设置了新的监听。它从未见过 20。</translation>
+        <translation>C2 读到了最新的价格 30，并设置了新的监听。中间的 20，它始终没读到。</translation>
     </message>
     <message>
         <source>C2 does the same. These znodes are sequential: ZooKeeper adds a rising number to each name.</source>
@@ -18572,7 +18572,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 is the leader, and S1 is a follower. Two of three votes is a majority, or quorum, and the larger id breaks the tie.</source>
-        <translation>S2 当选，S1 成为 follower。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
+        <translation>S2 当选，S1 成为 follower。三票中得两票就已过半；数据一样新时，myid 大的胜出。</translation>
     </message>
     <message>
         <source>The payment is kept. S1 has won the election with its newer zxid and has sent the write to S2.</source>
@@ -18592,7 +18592,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server that is in both quorums never votes for a history older than its own. So a new leader has every committed write.</source>
-        <translation>既参与了提交、又参与了选举的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
+        <translation>既参与了提交、又参与了选举的那一台，不会投给数据比自己旧的候选者。所以新 leader 已经有全部已提交的写入。</translation>
     </message>
     <message>
         <source>A watch works in three steps: a client sets it, the server triggers it, and the client calls its watcher.</source>
@@ -18632,7 +18632,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 has read the latest price, 30, and set a new watch. It never saw 20, but it will be notified of the next change.</source>
-        <translation>C2 读到了 30，并再次注册监听。它从未见过 20，但知道最新的价格，下次变化也会收到通知。</translation>
+        <translation>C2 读到了 30，并再次注册监听。它没读到中间的 20，但知道最新的价格，下次变化也会收到通知。</translation>
     </message>
     <message>
         <source>C2 has read the price, 10, and set a watch. S2 records only which connection to notify. The watcher stays on the client.</source>
@@ -18648,7 +18648,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each write gets a zxid: a 32-bit epoch and a 32-bit counter. Creating C1&apos;s session was write 1.1, and the last write was 1.5.</source>
-        <translation>每次写入都有一个 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是写入 1.1，最后一次写入是 1.5。</translation>
+        <translation>每次写入都有一个 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
     </message>
     <message>
         <source>FinalRequestProcessor has applied the write and replied to C1. The four steps are: validate, log, await the commit, apply.</source>
@@ -18724,7 +18724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The id only breaks a tie, and only during an election.</source>
-        <translation>myid 只在选举中起作用，而且只在历史相同时才比较。</translation>
+        <translation>myid 只在选举中起作用，而且只在数据一样新时才比较。</translation>
     </message>
     <message>
         <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
@@ -18780,7 +18780,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum elects its member with the newest history. So a new leader has every committed write.</source>
-        <translation>过半服务器选出它们当中历史最新的一台。所以新 leader 拥有全部已提交的写入。</translation>
+        <translation>参与投票的过半服务器中，数据最新的当选。所以新 leader 拥有全部已提交的写入。</translation>
     </message>
     <message>
         <source>The epoch is on disk, and grows with each new leader. It is 2 because the last one was 1, however many rounds that took.</source>
@@ -18808,7 +18808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That server, here S1, never votes for a history older than its own. So the winner has every committed write.</source>
-        <translation>这台服务器（这里是 S1）绝不会投给历史比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+        <translation>这台服务器（这里是 S1）绝不会投给数据比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
     </message>
     <message>
         <source>C1 orders a pizza through the leader. The order is on all three disks, but two ACKs are still in flight.</source>
@@ -18864,11 +18864,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write 1.4 set the price to 10. Each client remembers the highest zxid it has seen. S1&apos;s link to the leader is slow.</source>
-        <translation>写入 1.4 把价格设为 10。每个客户端都记着自己见过的最大 zxid。S1 到 leader 的链路很慢。</translation>
+        <translation>价格是 10（zxid 1.4）。每个客户端都记着自己见过的最大 zxid。S1 到 leader 的链路很慢。</translation>
     </message>
     <message>
         <source>Write 1.5 sets the price to 20, but hasn&apos;t reached S1. C2 has read the new price, and C3 hasn&apos;t.</source>
-        <translation>写入 1.5 把价格改为 20，但还没到达 S1。C2 已读到新价格，C3 还没有。</translation>
+        <translation>价格已改为 20（zxid 1.5），但 S1 还没收到。C2 已读到新价格，C3 还没有。</translation>
     </message>
     <message>
         <source>S1 refuses C2, which has seen newer data. On S1, the price would go back to 10.</source>
@@ -18928,7 +18928,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In a lock&apos;s line, each client watches the znode ahead, then checks again. A paused holder may lose the lock without knowing.</source>
-        <translation>锁就是一队 znode：每个客户端监听前一个，被唤醒后再检查一次。不过，暂停太久的持有者可能在不知情时失去锁。</translation>
+        <translation>锁的本质是 znode 排队：每个客户端监听前一个，被唤醒后再检查一次。不过，暂停太久的持有者可能在不知情时失去锁。</translation>
     </message>
     <message>
         <source>This lock protects a resource: a printer. C1 holds the lock, and has printed its first page.</source>
@@ -18976,7 +18976,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An old answer, or none?</source>
-        <translation>旧的应答，还是没有应答？</translation>
+        <translation>返回旧数据，还是拒绝服务？</translation>
     </message>
     <message>
         <source>C2 asks ZooKeeper where the shop C1 is. The shop is a microservice: one small program of many.</source>
@@ -19020,7 +19020,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 and S3 are a quorum, and carry on. They dropped the shop, whose session has expired.</source>
-        <translation>S2 和 S3 已过半，照常服务。商店的会话已过期，所以它们把商店从列表中去掉了。</translation>
+        <translation>S2 和 S3 已过半，照常服务。商店的会话已过期，于是被移出了列表。</translation>
     </message>
     <message>
         <source>The same computers also run Eureka, a registry with no leader. Each server replies from its own list.</source>
@@ -19116,7 +19116,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In synchronization, the follower gets the leader&apos;s history. S1 has missed nothing, so its DIFF is empty.</source>
-        <translation>在数据同步阶段，follower 得到 leader 的历史。S1 什么都不缺，所以它的 DIFF 是空的。</translation>
+        <translation>在数据同步阶段，follower 与 leader 对齐日志。S1 什么都不缺，所以收到的 DIFF 是空的。</translation>
     </message>
     <message>
         <source>Crash recovery is over. In the last phase, broadcast, both servers serve clients. Now turn S3 on.</source>
@@ -19180,7 +19180,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Epoch 6, in round 2. The epoch is on disk and keeps growing. The round is only in memory.</source>
-        <translation>轮次是 2，却是 epoch 6。epoch 保存在磁盘上，只增不减；轮次只在内存里。</translation>
+        <translation>这是第 2 轮选举，新任期却是 epoch 6。epoch 保存在磁盘上，只增不减；轮次只在内存里。</translation>
     </message>
     <message>
         <source>That is fast leader election: vote for yourself, switch to any better vote, and stop at a quorum.</source>
@@ -19340,7 +19340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The heartbeats are stuck, and so is a new write, 1.4. What will S3 do?</source>
-        <translation>心跳发不过去，新的写入 1.4 也一样。S3 会怎么做？</translation>
+        <translation>心跳发不过去，新的事务 1.4 也一样。S3 会怎么做？</translation>
     </message>
     <message>
         <source>Stop being the leader</source>
@@ -19432,7 +19432,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All now have S1&apos;s history. S2 had uncommitted writes to drop, and a later epoch&apos;s writes to get. That takes a SNAP.</source>
-        <translation>现在三台都有 S1 的历史。S2 既要丢弃未提交的写入，又要补上后一个 epoch 的写入，这种情况要用 SNAP。</translation>
+        <translation>现在三台的日志都与 S1 一致。S2 既要丢弃未提交的写入，又要补上后一个 epoch 的写入，这种情况要用 SNAP。</translation>
     </message>
     <message>
         <source>Sequential consistency: all servers apply writes in one order, each client&apos;s as sent. A session may lag, but never goes back.</source>
@@ -19456,7 +19456,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Leases normally expire, but too few renewals arrive here, so self-preservation keeps the old address. Once the partition heals, the lists converge: eventual consistency.</source>
-        <translation>租约通常会过期，但这里续约太少，自我保护机制会留下旧地址。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
+        <translation>租约本该过期，但这里续约太少，自我保护机制会留下旧地址。网络恢复后，各列表会趋于一致，这就是最终一致性。</translation>
     </message>
     <message>
         <source>What does Eureka get in return? Crash the shop again. This time, it will reopen beside S1.</source>
@@ -19536,7 +19536,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/tea is gone: S3 follows S2, and has copied its history. /tea was never committed, so no promise was broken.</source>
-        <translation>/tea 消失了：S3 复制了 leader S2 的历史。/tea 从未提交，所以没有违背任何承诺。</translation>
+        <translation>/tea 消失了：S3 的数据已与 leader S2 一致。/tea 从未提交，所以没有违背任何承诺。</translation>
     </message>
     <message>
         <source>The session expires: the leader, S2, closes it with a write. /here is gone on S2, but not yet on S1.</source>
@@ -19588,7 +19588,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All now have S1&apos;s history. S2 had to drop epoch 1 writes and get epoch 2 writes. TRUNC cannot cross epochs, so S2 got a SNAP.</source>
-        <translation>现在三台都有 S1 的历史。S2 既要丢弃 epoch 1 的写入，又要补上 epoch 2 的写入。TRUNC 不能跨 epoch，所以用了 SNAP。</translation>
+        <translation>现在三台的日志都与 S1 一致。S2 既要丢弃 epoch 1 的写入，又要补上 epoch 2 的写入。TRUNC 不能跨 epoch，所以用了 SNAP。</translation>
     </message>
     <message>
         <source>Sequential consistency: all servers apply the writes in one order. A session may lag, but it never goes back.</source>
@@ -19612,11 +19612,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This lock protects a printer, and each page is a write to it. A holder can freeze, as in a long garbage collection.</source>
-        <translation>这把锁保护着一台打印机，每一页都是对它的一次写入。持有者可能被冻结，比如遇到长时间的垃圾回收。</translation>
+        <translation>这把锁保护着一台打印机，每打印一页就相当于一次写入。持有者可能被冻结，比如遇到长时间的垃圾回收。</translation>
     </message>
     <message>
         <source>Suppose that S1, C1 and C2 are cut off from the rest for a long time. What will C2 get from ZooKeeper?</source>
-        <translation>假设 S1、C1 和 C2 与其余服务器长时间隔开。C2 会从 ZooKeeper 得到什么？</translation>
+        <translation>假设 S1、C1、C2 长时间与其余服务器不通。C2 查询 ZooKeeper 会得到什么？</translation>
     </message>
     <message>
         <source>The old address&apos;s lease has not run out yet. Later, self-preservation would keep it too. Once the partition heals, the lists converge: eventual consistency.</source>
@@ -19636,7 +19636,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 steps down and replays its whole log, even /tea and its attempt to expire C2 (1.4). No client sees that: S3 isn&apos;t serving.</source>
-        <translation>S3 退位，并重放整个日志，连 /tea 和它想让 C2 过期的 1.4 也不例外。客户端看不到这些：S3 已停止服务。</translation>
+        <translation>S3 退位并重放整个日志，包括创建 /tea，以及让 C2 会话过期的 1.4。客户端看不到这些：S3 已停止服务。</translation>
     </message>
     <message>
         <source>S2 had to drop 2.2 and get 3.1. Many books say TRUNC, but in today&apos;s ZooKeeper, TRUNC cannot cross epochs. So S2 got a SNAP.</source>
@@ -19644,7 +19644,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>If the leader&apos;s log has a server&apos;s last write: DIFF. If not: TRUNC, unless that log has writes of a later epoch. Then: SNAP.</source>
-        <translation>服务器的最后一个写入在 leader 的日志里吗？在，就用 DIFF。不在，再看那份日志是否已到更晚的 epoch：是，就用 SNAP；否则用 TRUNC。</translation>
+        <translation>服务器的最后一个事务在 leader 的日志里吗？在，就用 DIFF。不在，再看 leader 的日志里有没有更晚的 epoch：有就用 SNAP，没有就用 TRUNC。</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t have 1.2, so S3 had to drop it. S2 already had writes of a later epoch, so it sent a snapshot (SNAP), not a TRUNC. S3&apos;s log still contains 1.2, but replay starts after the snapshot. Versions 3.3.4 and 3.4.0 added this check, and 3.5 added the SNAP.</source>
@@ -19652,7 +19652,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All now have S1&apos;s history. S2 had to drop epoch 1 writes. S1 already had writes of epoch 2, so it sent a SNAP, not a TRUNC.</source>
-        <translation>现在三台都有 S1 的历史。S2 要丢弃 epoch 1 的写入。S1 已有 epoch 2 的写入，所以发的是 SNAP，而不是 TRUNC。</translation>
+        <translation>现在三台的日志都与 S1 一致。S2 要丢弃 epoch 1 的写入。S1 已有 epoch 2 的写入，所以发的是 SNAP，而不是 TRUNC。</translation>
     </message>
     <message>
         <source>The old leader returns after new writes, and gets a SNAP</source>
@@ -19664,11 +19664,39 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Too far behind: SNAP. Last write in the leader&apos;s committed log: DIFF. Otherwise TRUNC, or SNAP if that has a later epoch.</source>
-        <translation>落后太多，用 SNAP。最后一个写入在 leader 已提交的日志里，用 DIFF。否则用 TRUNC；但那份日志若已到更晚的 epoch，就用 SNAP。</translation>
+        <translation>落后太多，用 SNAP。最后一个事务 leader 提交过，用 DIFF。否则用 TRUNC；但如果 leader 已提交了更晚 epoch 的事务，就用 SNAP。</translation>
     </message>
     <message>
         <source>This is the starting state. ZooKeeper prints its zxids in hexadecimal.</source>
         <translation>这是初始状态。ZooKeeper 用十六进制显示其中的 zxid。</translation>
+    </message>
+    <message>
+        <source>How many clients does a release wake?</source>
+        <translation>释放一次锁会唤醒几个客户端？</translation>
+    </message>
+    <message>
+        <source>Three clients wait for each lock, but they watch different znodes. Next, both holders release their locks.</source>
+        <translation>两把锁各有三个客户端在等，但它们监听的 znode 不同。接下来两个持有者都释放锁。</translation>
+    </message>
+    <message>
+        <source>In the chain, one watch event woke only C2. In the herd, all three woke up, although only C6 gets the lock.</source>
+        <translation>监听前一个节点时，只有 C2 被唤醒。都监听持有者时，三个全被唤醒，却只有 C6 拿到锁，这就是羊群效应。</translation>
+    </message>
+    <message>
+        <source>The last write under S3 was 1.3, or 0x100000003. S3 has crashed, and S2 now leads. Next, C1 writes.</source>
+        <translation>S3 任内的最后一次写入是 1.3，即 0x100000003。S3 已崩溃，现在 S2 是 leader。接下来 C1 写入。</translation>
+    </message>
+    <message>
+        <source>What does the server keep of a watch?</source>
+        <translation>注册监听后，服务器保存什么？</translation>
+    </message>
+    <message>
+        <source>Next, C1 reads /a three times, with the watchers w1, w2, and w3.</source>
+        <translation>接下来 C1 读取 /a 三次，分别带上 Watcher w1、w2 和 w3。</translation>
+    </message>
+    <message>
+        <source>Each request carries only watch=true. S1 keeps one entry, for C1&apos;s connection, and the watchers stay in C1.</source>
+        <translation>每个请求都只带 watch=true。S1 只记下一条，即 C1 的连接；Watcher 都留在 C1 里。</translation>
     </message>
 </context>
 <context>
@@ -19915,7 +19943,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A freezes. It stops responding, and nobody is notified.</source>
-        <translation>%A 冻结：它什么也不做，也没有谁得到通知。</translation>
+        <translation>%A 被冻结，不再处理任何消息，其他各方也不会收到通知。</translation>
     </message>
     <message>
         <source>resumes</source>
@@ -19967,7 +19995,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A timer fires on %A.</source>
-        <translation>%A 的定时器到时。</translation>
+        <translation>%A 的定时器触发。</translation>
     </message>
     <message>
         <source>%1 appended to the log</source>
@@ -20015,7 +20043,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A replays %1 into its tree.</source>
-        <translation>%A 把 %1 重放到自己的树中。</translation>
+        <translation>%A 把 %1 重放到数据树中。</translation>
     </message>
     <message>
         <source>%A is now %1.</source>
@@ -20055,7 +20083,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A sets the new epoch to %1.</source>
-        <translation>%A 决定：新的 epoch 是 %1。</translation>
+        <translation>%A 把新的 epoch 定为 %1。</translation>
     </message>
     <message>
         <source>epoch %1 acknowledged by %P</source>
@@ -20063,7 +20091,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 for %P (at %3)</source>
-        <translation>用 %1 同步 %P（它到 %3）</translation>
+        <translation>用 %1 向 %P 同步（对方到 %3）</translation>
     </message>
     <message>
         <source>accepts NEWLEADER for epoch %1</source>
@@ -20095,11 +20123,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A applies %1 to its tree.</source>
-        <translation>%A 把 %1 应用到自己的 znode 树。</translation>
+        <translation>%A 把 %1 应用到数据树。</translation>
     </message>
     <message>
         <source>%A loses its quorum (voters: %2 left, %3 needed).</source>
-        <translation>%A 失去过半支持：还剩 %2，需要 %3。</translation>
+        <translation>%A 失去过半支持：投票者只剩 %2 个，需要 %3 个。</translation>
     </message>
     <message>
         <source>session %1 opened</source>
@@ -20115,7 +20143,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A expires session %1 after %2 ms of silence.</source>
-        <translation>%A 判定会话 %1 过期：已有 %2 ms 没有它的消息。</translation>
+        <translation>%A 已有 %2 ms 没收到会话 %1 的消息，判定该会话过期。</translation>
     </message>
     <message>
         <source>%3 %T from %P</source>
@@ -20159,7 +20187,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>no session from %P</source>
-        <translation>在 %P 没有得到会话</translation>
+        <translation>未能在 %P 上建立会话</translation>
     </message>
     <message>
         <source>%A cannot connect to %P.</source>
@@ -20223,15 +20251,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>acquires %T, token %3</source>
-        <translation>得到 %T，令牌 %3</translation>
+        <translation>获得 %T，令牌 %3</translation>
     </message>
     <message>
         <source>unsure whether it still holds %T</source>
-        <translation>不知道是否还拥有 %T</translation>
+        <translation>不确定是否还持有 %T</translation>
     </message>
     <message>
         <source>%A no longer knows whether it still holds %T.</source>
-        <translation>%A 不再知道自己是否还拥有 %T。</translation>
+        <translation>%A 无法确定自己是否还持有 %T。</translation>
     </message>
     <message>
         <source>releases %T</source>
@@ -20263,7 +20291,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The resource protected by %T receives a write from %A with token %1. The largest token so far is %2.</source>
-        <translation>%T 的资源面前是 %A 带令牌 %1 的写入；到目前为止最大的令牌是 %2。</translation>
+        <translation>%T 保护的资源收到 %A 的写入，令牌是 %1；目前见过的最大令牌是 %2。</translation>
     </message>
     <message>
         <source>reply queued: %3 %T</source>
@@ -20295,7 +20323,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>checked: %T</source>
-        <translation>评判：%T</translation>
+        <translation>已核对：%T</translation>
     </message>
     <message>
         <source>called %T</source>
@@ -20335,7 +20363,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s files are deleted (%T). They contained data up to %1.</source>
-        <translation>%A 的文件被删除（%T）。它的磁盘原先到 %1 为止。</translation>
+        <translation>%A 的文件被删除（%T），其中的数据原先到 %1 为止。</translation>
     </message>
     <message>
         <source>%A&apos;s files are backed up. The backup has data up to %1.</source>
@@ -20351,7 +20379,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s disk is full (%T). Nothing more can be written to it.</source>
-        <translation>%A 的磁盘已满（%T）：再也写不进去。</translation>
+        <translation>%A 的磁盘已满（%T），无法再写入。</translation>
     </message>
     <message>
         <source>space freed: %T</source>
@@ -20399,7 +20427,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A freezes, as in a long garbage collection pause. Its packets wait in the socket, and nobody is notified.</source>
-        <translation>%A 被冻结，如同一次长时间的垃圾回收停顿：它的包在套接字里等待，没有人知道。</translation>
+        <translation>%A 被冻结，就像一次长时间的 GC 停顿：数据包积压在套接字里，其他各方不会收到通知。</translation>
     </message>
     <message>
         <source>%A resumes where it left off, as if no time had passed.</source>
@@ -20411,7 +20439,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A is placed next to %P. If that server is cut off, so is the client.</source>
-        <translation>%A 位于 %P 旁边：它会和那台机器一起被断开。</translation>
+        <translation>%A 位于 %P 旁边：这台服务器被隔离时，客户端也一起被隔离。</translation>
     </message>
     <message>
         <source>Command: %T</source>
@@ -20431,11 +20459,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The property %T is violated. It requires the following: %V</source>
-        <translation>性质 %T 被违反。以下内容不再成立：%V</translation>
+        <translation>性质 %T 被违反。该性质要求：%V</translation>
     </message>
     <message>
         <source>A quorum is healthy again. Within %2, its servers must elect a leader, commit a write, and have identical trees.</source>
-        <translation>过半服务器已恢复：它们必须在 %2 内选出 leader、提交一个事务，并使各自的 znode 树相同。</translation>
+        <translation>过半服务器已恢复，必须在 %2 内选出 leader、提交一个事务，并使各台的数据一致。</translation>
     </message>
     <message>
         <source>%A starts with last zxid %1, acceptedEpoch %2, and currentEpoch %3.</source>
@@ -20543,7 +20571,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A concludes that %1 has won the election (zxid %2, epoch %3, round %4).</source>
-        <translation>%A 已确定：%1 当选（zxid %2，epoch %3，第 %4 轮）。</translation>
+        <translation>%A 认定 %1 当选（zxid %2，epoch %3，第 %4 轮）。</translation>
     </message>
     <message>
         <source>%A enters the %1 phase.</source>
@@ -20559,11 +20587,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A will use %1 to synchronize %P, whose last zxid is %3.</source>
-        <translation>%A 将用 %1 同步 %P，后者最后的 zxid 是 %3。</translation>
+        <translation>%A 将用 %1 向 %P 同步数据，%P 最后的 zxid 是 %3。</translation>
     </message>
     <message>
         <source>%A decides how to synchronize %P.</source>
-        <translation>%A 决定怎样同步 %P。</translation>
+        <translation>%A 决定用哪种方式向 %P 同步数据。</translation>
     </message>
     <message>
         <source>The leader&apos;s last zxid is %6.</source>
@@ -20571,7 +20599,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A accepts %4 as the leader of epoch %1. %A&apos;s history ends at %5.</source>
-        <translation>%A 接受 %4 为 epoch %1 的 leader。%A 的历史到 %5 为止。</translation>
+        <translation>%A 接受 %4 为 epoch %1 的 leader。%A 的日志到 %5 为止。</translation>
     </message>
     <message>
         <source>leader of epoch %1</source>
@@ -20579,7 +20607,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A is now established as the leader of epoch %1. Its history ends at %2.</source>
-        <translation>%A 正式就任 epoch %1 的 leader，历史到 %2 为止。</translation>
+        <translation>%A 正式成为 epoch %1 的 leader，日志到 %2 为止。</translation>
     </message>
     <message>
         <source>serving clients in epoch %1</source>
@@ -20727,7 +20755,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A starts the %2 recipe on %T.</source>
-        <translation>%A 在 %T 上开始典型应用 %2。</translation>
+        <translation>%A 在 %T 上启动典型应用 %2。</translation>
     </message>
     <message>
         <source>sequence number %2 under %T</source>
@@ -20743,15 +20771,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A has sequence number %2 under %T and is waiting only for the znode numbered %3.</source>
-        <translation>%A 在 %T 下的编号是 %2，它只等编号为 %3 的 znode。</translation>
+        <translation>%A 在 %T 下的编号是 %2，只需等待编号为 %3 的节点。</translation>
     </message>
     <message>
         <source>%A acquires %T with sequence number %2 and fencing token %3.</source>
-        <translation>%A 得到 %T，编号 %2，防护令牌 %3。</translation>
+        <translation>%A 获得 %T，编号 %2，防护令牌 %3。</translation>
     </message>
     <message>
         <source>%A loses %T along with its session, %1.</source>
-        <translation>%A 随会话 %1 一起失去了 %T。</translation>
+        <translation>%A 的会话 %1 结束，%T 也随之失去。</translation>
     </message>
     <message>
         <source>%A is done with %T.</source>
@@ -20803,7 +20831,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s list for %S is compared with the actual instances.</source>
-        <translation>把 %A 得到的 %S 列表与实际的实例比较。</translation>
+        <translation>把 %A 查到的 %S 列表与实际的实例核对。</translation>
     </message>
     <message>
         <source>%A calls instance %T.</source>
@@ -20811,7 +20839,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A finishes its lookup of %T after %5.</source>
-        <translation>%A 用 %5 结束了对 %T 的查找。</translation>
+        <translation>%A 完成对 %T 的查找，耗时 %5。</translation>
     </message>
     <message>
         <source>Failed calls to instances: %4.</source>
@@ -20835,7 +20863,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A is cut off from the network. Nobody is notified: packets are held up, and both sides just stop hearing from each other.</source>
-        <translation>%A 的网络已切断。没有谁得到通知：数据包滞留在途中，双方只是收不到对方的消息。</translation>
+        <translation>%A 的网络被切断。双方都不会收到通知：数据包滞留在途中，只是彼此没了消息。</translation>
     </message>
     <message>
         <source>a vote</source>
@@ -21264,11 +21292,11 @@ Screenshots: %1, saved in %2</source>
     <name>Property</name>
     <message>
         <source>No epoch has two leaders at the same time.</source>
-        <translation>任何时刻都没有两台服务器同时领导同一个 epoch。</translation>
+        <translation>任何时刻，同一个 epoch 都不会有两个 leader。</translation>
     </message>
     <message>
         <source>No epoch ever has two established leaders.</source>
-        <translation>任何 epoch 都不会有两个正式就任的 leader。</translation>
+        <translation>任何 epoch 都不会有两个正式上任的 leader。</translation>
     </message>
     <message>
         <source>If one server delivers transaction A before B, every server that delivers B delivers A first.</source>
@@ -21280,19 +21308,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Once a follower has accepted NEWLEADER, its history is a prefix of its leader&apos;s history.</source>
-        <translation>follower 接受 NEWLEADER 之后，它的历史就是其 leader 历史的开头部分。</translation>
+        <translation>follower 接受 NEWLEADER 之后，它的日志就是 leader 日志的前缀。</translation>
     </message>
     <message>
         <source>An established leader&apos;s history contains every transaction committed earlier.</source>
-        <translation>正式就任的 leader，其历史包含此前提交过的一切。</translation>
+        <translation>正式上任的 leader 拥有此前提交过的所有事务。</translation>
     </message>
     <message>
         <source>Synchronization never removes a committed transaction from a server that had it.</source>
-        <translation>数据同步绝不会从服务器上拿走它已有的、已提交的事务。</translation>
+        <translation>数据同步绝不会删除服务器上已提交的事务。</translation>
     </message>
     <message>
         <source>Among clients with live sessions, at most one believes it holds a given lock or has won a given election. Readers can share a read/write lock.</source>
-        <translation>在会话还存活的所有客户端中，至多有一个认为自己持有某把锁或在某次选举中领导；读写锁的读者共享。</translation>
+        <translation>在会话仍有效的客户端中，至多有一个认为自己持有某把锁或赢得了某次选举；读锁可以共享。</translation>
     </message>
     <message>
         <source>A resource that checks fencing tokens never accepts a smaller one after a larger one.</source>
@@ -21328,7 +21356,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No client or server treats a session as ended until the leader has expired it or the client has closed it.</source>
-        <translation>会话对客户端或在服务器上结束，只能发生在 leader 判定它过期或客户端关闭它之后。</translation>
+        <translation>只有 leader 判定会话过期或客户端主动关闭之后，客户端和服务器才会认为会话已结束。</translation>
     </message>
     <message>
         <source>Once a quorum is healthy again, its servers have identical trees and sessions within a bounded time.</source>
@@ -21660,7 +21688,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>leads</source>
-        <translation>领导</translation>
+        <translation>当选</translation>
     </message>
     <message>
         <source>has passed</source>
@@ -21756,7 +21784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Turns</source>
-        <translation>轮次</translation>
+        <translation>持有次数</translation>
     </message>
     <message>
         <source>Per release</source>
@@ -21796,7 +21824,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Age of that list</source>
-        <translation>该列表的时长</translation>
+        <translation>列表已缓存</translation>
     </message>
     <message>
         <source>notifications: %1, reads: %2, packets: %3</source>
@@ -22072,7 +22100,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 wins over %2 because epoch %3 is higher than epoch %4. Zxids and ids are not compared.</source>
-        <translation>%1 胜过 %2：epoch %3 大于 %4，其他都不看。</translation>
+        <translation>%1 胜过 %2：epoch %3 大于 %4，不必再比其他的。</translation>
     </message>
     <message>
         <source>%1 wins over %2 because zxid %4 is newer than %5. Both have epoch %3.</source>
@@ -22108,7 +22136,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is still in round %2, not round %3. This server sends its current vote so that %1 can catch up.</source>
-        <translation>%1 还在第 %2 轮，比第 %3 轮旧：把当前的选票发给它，让它跟上。</translation>
+        <translation>%1 还在第 %2 轮，比第 %3 轮旧：把当前的选票发给对方。</translation>
     </message>
     <message>
         <source>%1 is looking for a leader, so this server tells it that %2 was elected in round %3.</source>
@@ -22116,7 +22144,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Neither this server nor %1 is looking for a leader, so there is nothing to do.</source>
-        <translation>本服务器不在寻找 leader，%1 也不在：无事可做。</translation>
+        <translation>本服务器和 %1 都不处于 LOOKING 状态，无需处理。</translation>
     </message>
     <message>
         <source>The queue for %1 has room for only one vote, so the new one replaces the old one.</source>
@@ -22132,23 +22160,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The vote for %1 is no better than this server&apos;s own, so it is discarded.</source>
-        <translation>投给 %1 的选票并不比现在的选票更好：读过即弃。</translation>
+        <translation>投给 %1 的选票并不比现在的更好，直接丢弃。</translation>
     </message>
     <message>
         <source>%1 says it is already the leader, and a quorum is following it. No new election is needed.</source>
-        <translation>%1 已经在领导：它自己这样说，支持它的服务器也已过半。不必重新选举。</translation>
+        <translation>%1 已经是 leader：它自己确认了，支持它的服务器也已过半。不必重新选举。</translation>
     </message>
     <message>
         <source>%1 says it is already the leader, and a quorum is following it. This server joins them and adopts round %4.</source>
-        <translation>%1 已经在领导：它自己这样说，支持它的服务器也已过半。加入，并采用第 %4 轮。</translation>
+        <translation>%1 已经是 leader：它自己确认了，支持它的服务器也已过半。直接跟随，并采用第 %4 轮。</translation>
     </message>
     <message>
         <source>A quorum says that %1 is the leader, but %1 has not confirmed it. Hearsay is not enough.</source>
-        <translation>过半服务器说 %1 在领导，但 %1 自己没有这样说：传闻不足为凭。</translation>
+        <translation>过半服务器说 %1 是 leader，但 %1 自己还没有确认，所以不能跟随。</translation>
     </message>
     <message>
         <source>This server was chosen in round %1, but its own round is %2, so it does not become the leader.</source>
-        <translation>其他服务器在第 %1 轮跟随本服务器，但它自己在第 %2 轮：不凭这句话就领导。</translation>
+        <translation>其他服务器在第 %1 轮跟随本服务器，但本服务器在第 %2 轮，不能就此成为 leader。</translation>
     </message>
     <message>
         <source>No vote has arrived in %1, so this server resends its own. The next timeout is in %2.</source>
@@ -22156,7 +22184,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is an observer, so its vote does not count.</source>
-        <translation>%1 处于 OBSERVING：它的话不算数。</translation>
+        <translation>%1 处于 OBSERVING 状态，它的选票不算数。</translation>
     </message>
     <message>
         <source>Epochs reported: %2 so far, %3 needed. At this point, the new epoch would be %1.</source>
@@ -22184,7 +22212,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 (epoch %2, zxid %3) is ahead of the leader (epoch %4, zxid %5), so its connection is closed.</source>
-        <translation>%1（epoch %2，zxid %3）比 leader（epoch %4，zxid %5）更新：关闭它的连接。</translation>
+        <translation>%1（epoch %2，zxid %3）比 leader（epoch %4，zxid %5）还新：关闭连接。</translation>
     </message>
     <message>
         <source>ACKs for epoch %3: %1 so far, %2 needed.</source>
@@ -22196,7 +22224,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No quorum formed within initLimit (%1), so this server goes back to LOOKING.</source>
-        <translation>initLimit（%1）之内没有过半：回到 LOOKING。</translation>
+        <translation>initLimit（%1）之内未能过半：回到 LOOKING。</translation>
     </message>
     <message>
         <source>Attempt %2 of 5 failed because %1 is not accepting learners yet. The next attempt is in 100 ms.</source>
@@ -22240,11 +22268,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader has only transactions %2 through %3 and cannot continue from %1, so it sends a full snapshot (SNAP).</source>
-        <translation>leader 无法从 %1 接着发送，它只有 %2 到 %3：用 SNAP 发送全部。</translation>
+        <translation>leader 只有 %2 到 %3，无法从 %1 增量补发：用 SNAP 发送全部数据。</translation>
     </message>
     <message>
         <source>The leader now forwards everything after %1 to this learner too. Proposals queued first: %2 committed, %3 outstanding.</source>
-        <translation>%1 之后的一切现在也发给这个 learner。先入队：已提交 %2，待提交 %3。</translation>
+        <translation>%1 之后的所有事务现在也发给这个 learner。先入队：已提交 %2，待提交 %3。</translation>
     </message>
     <message>
         <source>ACKs for NEWLEADER, epoch %3: %1 so far, %2 needed.</source>
@@ -22392,7 +22420,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This server replies from its local tree, which is at zxid %1.</source>
-        <translation>直接用本地 znode 树应答，数据截至 %1。</translation>
+        <translation>直接用本地数据应答，数据截至 %1。</translation>
     </message>
     <message>
         <source>The leader has not heard from session %1 within the session timeout, so it proposes a transaction to close the session.</source>
@@ -22420,7 +22448,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The sending process exited before the packet left, so the packet is lost.</source>
-        <translation>发送它的进程在数据包发出之前就退出了：数据包丢失。</translation>
+        <translation>数据包还没发出，发送方的进程就退出了：数据包丢失。</translation>
     </message>
     <message>
         <source>TCP has already delivered this packet, so the duplicate is discarded.</source>
@@ -22456,11 +22484,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Servers that report %1 as the leader in this round: %2 so far, %3 needed.</source>
-        <translation>本轮中由 %1 领导的服务器：已有 %2 台，加入需要 %3 台。</translation>
+        <translation>本轮中认定 %1 为 leader 的服务器：已有 %2 台，跟随需要 %3 台。</translation>
     </message>
     <message>
         <source>Servers that have already settled on %1 as the leader: %2 so far, %3 needed.</source>
-        <translation>这次选举之外由 %1 领导的服务器：已有 %2 台，加入需要 %3 台。</translation>
+        <translation>这次选举之外认定 %1 为 leader 的服务器：已有 %2 台，跟随需要 %3 台。</translation>
     </message>
     <message>
         <source>A packet arrived in time. The next timeout is in %1.</source>
@@ -22480,7 +22508,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Watches are discarded when their connection closes. Watches discarded: %1.</source>
-        <translation>随这个连接一起忘掉的监听：%1。</translation>
+        <translation>随这个连接一起清除的监听：%1。</translation>
     </message>
     <message>
         <source>The new server has none of the client&apos;s watches, so the client resends them along with its last zxid, %2. Watches sent: %1.</source>
@@ -22492,7 +22520,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The packet was sent to a process that has exited, and the new process knows nothing about this connection.</source>
-        <translation>收件的那个进程已经结束，现在在那里运行的进程不认识这条连接。</translation>
+        <translation>接收方的进程已经退出，新的进程不认识这条连接。</translation>
     </message>
     <message>
         <source>The vote was lost, and its connection broke. The next vote in either direction will open a new connection, and the last vote will be resent.</source>
@@ -22500,7 +22528,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client registers its data watcher.</source>
-        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下数据的 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下数据 Watcher。</translation>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client registers a watcher to be called when the znode is created.</source>
@@ -22508,7 +22536,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client registers its child watcher.</source>
-        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下子节点的 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下子节点 Watcher。</translation>
     </message>
     <message>
         <source>The %1 request returned %2, so no watch is set on either the client or the server.</source>
@@ -22532,7 +22560,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No watcher is left for this path, so %2 triggers no callback.</source>
-        <translation>%2 在这个路径上已找不到 Watcher：不回调任何人。</translation>
+        <translation>%2 在这个路径上已没有 Watcher，不作回调。</translation>
     </message>
     <message>
         <source>Step 3 of 3: the EventThread calls the watcher with %2. The callback takes %3, and later events must wait.</source>
@@ -22540,7 +22568,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client has heard nothing for %2 (the limit is %3), so it drops the connection. Only a server can tell the client whether session %1 has expired.</source>
-        <translation>已有 %2 没有消息，时限是 %3：客户端放弃这个连接。会话 %1 过期了吗？只有服务器能告诉它。</translation>
+        <translation>已有 %2 没有消息，时限是 %3：客户端断开连接。会话 %1 是否过期，要连上服务器才知道。</translation>
     </message>
     <message>
         <source>The create request failed with %2. A retry would fail too, so the client gives up.</source>
@@ -22548,23 +22576,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The connection dropped before the reply to %2 arrived. The client cannot know the outcome until it reconnects.</source>
-        <translation>连接在 %2 得到应答之前断了。它执行了吗？客户端重新连上之前无从知道。</translation>
+        <translation>%2 还没收到应答，连接就断了。是否已执行，客户端重连之前无从知道。</translation>
     </message>
     <message>
         <source>The znode with sequence number %2 has this request&apos;s UUID, so only the reply was lost. The client does not create a second znode.</source>
-        <translation>%2 号带着这次 create 的 uuid：丢的只是应答。不再创建第二个 znode。</translation>
+        <translation>编号 %2 的节点带着这次 create 的 uuid，可见丢的只是应答，不必再创建。</translation>
     </message>
     <message>
         <source>The znode with sequence number %3 has this request&apos;s UUID but belongs to the old session %2, not to %1. It would vanish with that session, so the client deletes it.</source>
-        <translation>%3 号带着这次 create 的 uuid，但它由旧会话 %2 创建，而不是 %1。它会随旧会话消失，所以删除它。</translation>
+        <translation>编号 %3 的节点带着这次 create 的 uuid，但属于旧会话 %2，而不是 %1。它会随旧会话消失，所以删除。</translation>
     </message>
     <message>
         <source>Without a UUID, the client cannot tell whether the create succeeded, so it retries. An orphaned znode may now block the queue.</source>
-        <translation>创建了没有？没有 uuid，谁也不知道：再创建一次。队列现在可能被一个无人认领的 znode 挡住。</translation>
+        <translation>没有 uuid，无法确认是否已创建，只好再创建一次。队列可能被一个无人认领的节点堵住。</translation>
     </message>
     <message>
         <source>The client has a new session, %1, and the old session&apos;s znode is gone or soon will be. The client starts over at the back of the line.</source>
-        <translation>会话 %1 是新的，旧会话的 znode 已经消失或即将消失：它重新请求，排到队尾。</translation>
+        <translation>会话 %1 是新的，旧会话的节点已经或即将消失：客户端重新申请，排到队尾。</translation>
     </message>
     <message>
         <source>The process crashed. Its znode stays until the leader expires the session.</source>
@@ -22572,15 +22600,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client has the lowest sequence number, %2, so it holds the lock. Its fencing token is %3, the zxid that created its znode.</source>
-        <translation>编号 %2 最小，所以它得到锁。防护令牌：%3，即它的 znode 的 zxid。</translation>
+        <translation>编号 %2 最小，所以获得锁。防护令牌是 %3，即该节点的 zxid。</translation>
     </message>
     <message>
         <source>The client has sequence number %1 and watches only its predecessor (number %2). Clients ahead in line: %3.</source>
-        <translation>编号 %1 等待，前面有 %3 个。它只监听紧挨在前面的编号 %2。</translation>
+        <translation>编号 %1 排队等待，前面有 %3 个，只监听紧挨着的编号 %2。</translation>
     </message>
     <message>
         <source>The client has sequence number %1. Like all the others, it watches the lock holder (sequence number %2), so one release wakes them all. Clients ahead in line: %3.</source>
-        <translation>编号 %1 等待，前面有 %3 个。它和其他等待者一样监听持有者，编号 %2：一次释放会唤醒所有人。</translation>
+        <translation>编号 %1 排队等待，前面有 %3 个。所有等待者都监听持有者（编号 %2），一次释放会全部唤醒。</translation>
     </message>
     <message>
         <source>The znode with sequence number %2 was deleted between the two reads, so getData returns NONODE and sets no watch. The client lists the children again.</source>
@@ -22588,7 +22616,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client&apos;s znode (sequence number %1) no longer exists. The client has lost its place in line and creates a new znode.</source>
-        <translation>它自己的 znode，编号 %1，已经不在子节点之中：它失去了位置，创建一个新的。</translation>
+        <translation>客户端自己的节点（编号 %1）已不在子节点列表中，只好重新创建、重新排队。</translation>
     </message>
     <message>
         <source>The client gives up its place in line by deleting its znode (sequence number %2).</source>
@@ -22596,7 +22624,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The znode with sequence number %1 may still exist and block everyone, so the client retries the delete until it gets a reply.</source>
-        <translation>编号 %1 是否已删除不得而知，若没有，它会挡住所有人：反复发送 delete，直到得到应答。</translation>
+        <translation>不知道编号 %1 是否已删除；如果没删，会堵住整个队列。所以反复发送 delete，直到收到应答。</translation>
     </message>
     <message>
         <source>The client (sequence number %2) is disconnected. Its session could expire without notice, so it can no longer be sure of its place in line.</source>
@@ -22604,7 +22632,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client has reconnected with the same session, %1. Its znode (sequence number %2) survived, so it keeps its place in line.</source>
-        <translation>在同一个会话 %1 里重新连上：它的 znode 一直还在，编号 %2 仍拥有它原来拥有的。</translation>
+        <translation>用原会话 %1 重新连上：节点一直都在，编号 %2 的排位不变。</translation>
     </message>
     <message>
         <source>The client&apos;s znode has the lowest sequence number, %2, and belongs to the current session, %1, so the client wins the election.</source>
@@ -22620,7 +22648,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>As far as the client knows, it does not hold the lock. It has no token and writes nothing.</source>
-        <translation>据它所知，它并不持有锁：它没有令牌，什么也不写。</translation>
+        <translation>客户端知道自己没有锁，也就没有令牌，所以不写入。</translation>
     </message>
     <message>
         <source>Token %1 is at least as large as %2, the largest the resource has seen, so the write is accepted.</source>
@@ -22644,7 +22672,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Session %1 now has a persistent recursive watch. It fires for this path and everything below it, but never with NodeChildrenChanged.</source>
-        <translation>会话 %1 现在有一个持久递归监听。该路径及其下的一切都会触发它，但 NodeChildrenChanged 从不触发。</translation>
+        <translation>会话 %1 现在有一个持久递归监听。该路径及其下的变化都会触发，但不会有 NodeChildrenChanged 事件。</translation>
     </message>
     <message>
         <source>A connection can have only one watch mode per path, so session %1&apos;s new one-shot watch replaces its persistent watch (ZOOKEEPER-4466, fixed in 3.9.0).</source>
@@ -22660,7 +22688,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No authentication provider supports the scheme that session %1 used. This server replies with AUTHFAILED (xid -4) and closes the connection.</source>
-        <translation>没有 provider 接受会话 %1 的这种认证方式：应答是 AUTHFAILED，xid 为 -4，然后关闭连接。</translation>
+        <translation>服务器不支持会话 %1 的认证方式：应答 AUTHFAILED（xid 为 -4），然后关闭连接。</translation>
     </message>
     <message>
         <source>On a new connection, the client first resends its credentials with xid -4. Packets sent: %1.</source>
@@ -22668,7 +22696,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The authentication reply (xid -4) is AUTHFAILED, so this client handle is no longer usable. All pending and later requests fail with AUTHFAILED.</source>
-        <translation>xid 为 -4 的应答是 AUTHFAILED：这个句柄彻底失败。正在等待的和以后请求的都以 AUTHFAILED 失败。</translation>
+        <translation>xid 为 -4 的应答是 AUTHFAILED：这个句柄从此作废，等待中的和之后的请求都以 AUTHFAILED 失败。</translation>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client registers its persistent watcher.</source>
@@ -22680,11 +22708,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client removes the watchers and notifies them with a %2 event that it generates itself. Watchers removed: %3.</source>
-        <translation>客户端从表中取出 %3 个 Watcher，并用自己生成的事件 %2 通知它们：没有服务器发送过它。</translation>
+        <translation>客户端从表中取出 %3 个 Watcher，并用事件 %2 通知它们。这个事件由客户端自己生成，不是服务器发来的。</translation>
     </message>
     <message>
         <source>%2 matches only persistent watchers on this path or an ancestor, and they stay registered. Events ahead in the queue: %3.</source>
-        <translation>%2 只找到这里或上级路径的持久 Watcher：它们保留。队列中排在前面的：%3。</translation>
+        <translation>%2 只匹配到本路径或上级路径的持久 Watcher，触发后仍然保留。队列中排在前面的：%3。</translation>
     </message>
     <message>
         <source>The watchers have already been told about this state, so no second event is queued.</source>
@@ -22724,7 +22752,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 indicates only that something changed, so the client reads the data again and sets a new watch.</source>
-        <translation>%1 只说明有变化：于是重新读取，读取同时留下下一个监听。</translation>
+        <translation>%1 只说明有变化，所以重新读取，并再次注册监听。</translation>
     </message>
     <message>
         <source>The client has a new session, %1, so the recipe starts over.</source>
@@ -22736,43 +22764,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client is disconnected. Other members still see its znode while session %1 is alive, but the client cannot know how long that will last.</source>
-        <translation>客户端已断开连接。只要会话 %1 还在，别人就能看到它的 znode，而它无法知道还能持续多久。</translation>
+        <translation>客户端已断开连接。只要会话 %1 还在，别的客户端就能看到它的节点，但它不知道会话还能维持多久。</translation>
     </message>
     <message>
         <source>The barrier znode exists, so the client waits for it to be deleted.</source>
-        <translation>屏障的 znode 还在：它等到那个 znode 被删除。</translation>
+        <translation>屏障节点还在，客户端等它被删除。</translation>
     </message>
     <message>
         <source>The barrier znode does not exist, so nobody has to wait.</source>
-        <translation>屏障的 znode 不在：谁都不必等待。</translation>
+        <translation>屏障节点不存在，不必等待。</translation>
     </message>
     <message>
         <source>Participants: %2 so far, %3 needed. The client waits for the &apos;ready&apos; znode.</source>
-        <translation>已到 %2 个，需要 %3 个：它等待 znode ready。</translation>
+        <translation>已到 %2 个，需要 %3 个：等待 ready 节点出现。</translation>
     </message>
     <message>
         <source>Participants: %1 so far, %2 needed. The client creates the &apos;ready&apos; znode, and everyone can begin.</source>
-        <translation>已到 %1 个，需要 %2 个：它创建 ready，大家可以开始。</translation>
+        <translation>已到 %1 个，需要 %2 个：客户端创建 ready，大家可以开始了。</translation>
     </message>
     <message>
         <source>The &apos;ready&apos; znode exists, so the client enters the barrier with the others.</source>
-        <translation>ready 已经存在：它和所有其他客户端一起进入。</translation>
+        <translation>ready 已经存在：客户端和其他参与者一起进入。</translation>
     </message>
     <message>
         <source>The client deletes its own znode, watches the first znode in the list, and waits for the others to leave. Participants left: %1.</source>
-        <translation>还有 %1 个在。它监听其中最小的一个，删除自己的 znode，等待结束。</translation>
+        <translation>还剩 %1 个参与者。客户端监听排在最前的那个，删除自己的节点，等待结束。</translation>
     </message>
     <message>
         <source>This client&apos;s znode is first in the list, so the client keeps it and watches the last one until everyone else has left. Participants left: %1.</source>
-        <translation>还有 %1 个在，而它最小：它保留自己的 znode，监听最大的一个，直到只剩自己。</translation>
+        <translation>还剩 %1 个参与者，而本客户端排在最前：保留自己的节点，监听最后一个，直到只剩自己。</translation>
     </message>
     <message>
         <source>This client is the last participant. It deletes its znode, which lets everyone leave the barrier.</source>
-        <translation>没有别人了：它删除自己的 znode，于是大家都离开。</translation>
+        <translation>其他参与者都已完成：客户端删除自己的节点，大家一起离开。</translation>
     </message>
     <message>
         <source>The queue is empty, so the client waits for its child watch to fire.</source>
-        <translation>没有元素了。读取子节点时留下了监听，它就等这个监听。</translation>
+        <translation>队列已空。读取子节点时已注册了监听，等通知即可。</translation>
     </message>
     <message>
         <source>Another client took the element with sequence number %1 (NONODE), so this client tries the next one.</source>
@@ -22780,7 +22808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The element with sequence number %1 is gone, but the reply to the delete was lost. The client cannot tell who took the element, so it assumes that someone else did.</source>
-        <translation>编号 %1 不见了，但应答丢了。谁取走了这个元素？不知道：算作没有取到。</translation>
+        <translation>编号 %1 已被删除，但应答丢了，不知道是谁取走的，按没取到处理。</translation>
     </message>
     <message>
         <source>This instance has no lease yet, so it gets one that lasts %1. The number of clients expected to renew rises to %2.</source>
@@ -22844,7 +22872,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The lease expired %1 ago, so the eviction task removes it. Peers are not told, because they run their own eviction tasks.</source>
-        <translation>没有谁给它续约：租约在 %1 之前到期，剔除任务把它移除。不通知对等节点；它们自己的任务也会这样做。</translation>
+        <translation>租约无人续约，已在 %1 之前到期，被剔除任务移除。不通知对等节点，它们会各自剔除。</translation>
     </message>
     <message>
         <source>Renewals in the last minute: %1 (must exceed %2). Leases can expire again.</source>
@@ -22860,7 +22888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No server was reachable, so the client keeps using its cache, which is %1 old.</source>
-        <translation>一台服务器也连不上：客户端保留 %1 之前的缓存，继续由它作答。</translation>
+        <translation>一台服务器也连不上：客户端继续使用 %1 之前的缓存。</translation>
     </message>
     <message>
         <source>%1 did not reply, so it is quarantined and the request goes to another server. Attempts so far: %2.</source>
@@ -22892,19 +22920,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client called the instance and got a reply.</source>
-        <translation>调用了这个实例，它作了应答。</translation>
+        <translation>调用了这个实例，收到了应答。</translation>
     </message>
     <message>
         <source>Nothing is listening at this address anymore, so the client tries the next instance.</source>
-        <translation>这个地址已经没有谁在监听：试下一个实例。</translation>
+        <translation>这个地址已没有进程在监听：试下一个实例。</translation>
     </message>
     <message>
         <source>The instance did not reply within %3. The client cannot tell why, so it tries the next one.</source>
-        <translation>这个实例在 %3 之内没有应答，谁也不知道为什么：试下一个。</translation>
+        <translation>这个实例在 %3 之内没有应答，原因不明：试下一个。</translation>
     </message>
     <message>
         <source>This container once had children (its cversion is %1) but is now empty, so the leader submits a request to delete it.</source>
-        <translation>这个容器节点已失去最后一个子节点（cversion 为 %1，大于 0）：leader 向自己请求删除它。</translation>
+        <translation>这个容器节点已失去最后一个子节点（cversion 为 %1，大于 0）：leader 发起删除。</translation>
     </message>
     <message>
         <source>This container has never had a child (its cversion is %1), so the leader does not delete it yet.</source>
@@ -22924,11 +22952,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The first create was delayed, not lost. The client keeps sequence number %2 and deletes the duplicate (number %3), which would otherwise block everyone until session %1 ends.</source>
-        <translation>第一次 create 只是来晚了。%2 号保留；%3 号会挡住所有人，直到会话 %1 结束，所以删除它。</translation>
+        <translation>第一次 create 只是来晚了。保留编号 %2；编号 %3 会一直堵住队列，直到会话 %1 结束，所以删除。</translation>
     </message>
     <message>
         <source>kazoo keeps the znode with sequence number %3, although it belongs to the old session %2, not to %1. The znode will be deleted when the old session ends.</source>
-        <translation>kazoo 保留 %3 号，尽管它由旧会话 %2 创建，而不是 %1。%2 一结束，这个 znode 就消失。</translation>
+        <translation>kazoo 保留编号 %3 的节点，尽管它由旧会话 %2 创建，而不是 %1。%2 一结束，这个 znode 就消失。</translation>
     </message>
     <message>
         <source>While disconnected, the client keeps using its last known data, which may be stale. Instances: %2.</source>
@@ -22956,11 +22984,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The readOnlyCacheMap is still empty, so the reply is built from the registry. Instances: %1.</source>
-        <translation>readOnlyCacheMap 还什么都没有：直接从注册表生成答案，%1 个实例。</translation>
+        <translation>readOnlyCacheMap 还什么都没有：直接从注册表生成应答，%1 个实例。</translation>
     </message>
     <message>
         <source>The reply comes from the readOnlyCacheMap, which is %2 old. Newer writes invalidate only the underlying readWriteCacheMap. Instances: %1.</source>
-        <translation>答案从 readOnlyCacheMap 读出：%1 个实例，是 %2 之前的样子。此后的写入只让它背后的 readWriteCacheMap 失效。</translation>
+        <translation>应答从 readOnlyCacheMap 读出：%1 个实例，是 %2 之前的样子。此后的写入只让它背后的 readWriteCacheMap 失效。</translation>
     </message>
     <message>
         <source>The readOnlyCacheMap is refreshed from the registry. Instances: %1.</source>
@@ -22968,7 +22996,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client caches a copy of the registry that is already %2 old and uses it until the next fetch. Instances: %1.</source>
-        <translation>客户端缓存了注册表，内容是 %2 之前的；下次拉取之前都由缓存作答。实例：%1。</translation>
+        <translation>客户端缓存了注册表，内容是 %2 之前的；下次拉取之前都使用缓存。实例：%1。</translation>
     </message>
     <message>
         <source>The client read the list from its ZooKeeper server in %3. Instances: %2.</source>
@@ -23032,7 +23060,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Rule disabled: the learner is at %1 and the leader is at %2, but nothing is sent or truncated. The learner will serve whatever data it has.</source>
-        <translation>此规则已关闭：learner 在 %1，leader 在 %2，却什么也不发送、什么也不截掉。它将带着现有的历史提供服务。</translation>
+        <translation>此规则已关闭：learner 到 %1，leader 到 %2，却既不补发也不截断。learner 将直接用现有的数据提供服务。</translation>
     </message>
     <message>
         <source>Rule disabled: the learner should be rolled back from %1 to %2, but it keeps its log.</source>
@@ -23168,7 +23196,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client&apos;s znode has the lowest sequence number, %3, but belongs to the old session %2, not to %1. When the old session expires, the lock will be silently lost.</source>
-        <translation>%3 号最小，但它由旧会话 %2 创建，而不是 %1。%2 一过期，锁就在不知不觉中丢失。</translation>
+        <translation>编号 %3 最小，但该节点由旧会话 %2 创建，而不是 %1。%2 一过期，锁就在不知不觉中丢失。</translation>
     </message>
     <message>
         <source>The client has been disconnected for %2 (the session timeout is %3), so Curator reports LOST based on its own clock. Session %1 may still be alive on the servers.</source>
@@ -23188,7 +23216,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum says that this server, %1, is the leader in round %4. That matches its own round, so it considers itself elected.</source>
-        <translation>过半服务器说 %1 是 leader。那就是这台服务器自己，它的轮次也是 %4：它当作自己已经当选。</translation>
+        <translation>过半服务器认定的 leader %1 正是本服务器，轮次也同为 %4，于是直接当选。</translation>
     </message>
     <message>
         <source>This connection has been idle for %2 (the session timeout is %1), so it is closed. Only the leader can end the session.</source>
@@ -23224,7 +23252,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4475: %2 was sent for a child watch, but a recursive watcher is called too. Events ahead in the queue: %3.</source>
-        <translation>ZOOKEEPER-4475：%2 是子节点监听带来的，却也会调用递归 Watcher。队列中排在前面的：%3。</translation>
+        <translation>ZOOKEEPER-4475：%2 由子节点监听触发，却也会调用递归 Watcher。队列中排在前面的：%3。</translation>
     </message>
     <message>
         <source>The timeout has expired, but this thread is busy writing to disk and will not notice until it has sent its ACK. Transactions being written: %1.</source>
@@ -23312,7 +23340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 runs standalone and does not listen for other servers.</source>
-        <translation>%1 单机运行，不听其他服务器。</translation>
+        <translation>%1 以单机模式运行，不接收其他服务器的消息。</translation>
     </message>
     <message>
         <source>The client&apos;s znode has the lowest sequence number, %1, but belongs to session %2, not to the current session, %3. The client deletes the znode and creates a new one.</source>
@@ -23332,7 +23360,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The connection dropped while the client was listing the children. Any event wakes up enter(), so the client enters the barrier even though the &apos;ready&apos; znode does not exist. Participants so far: %2.</source>
-        <translation>读取子节点时连接断开。它的 Watcher 得知了这件事，而 enter 只等待一次，任何事件都算：没有 ready 它也进入。目前到场：%2。</translation>
+        <translation>读取子节点时连接断开，Watcher 被唤醒。而 enter 只等待一次，任何事件都算，所以没有 ready 也进入了。目前已到：%2。</translation>
     </message>
     <message>
         <source>The timeout has expired, but %1 is busy writing a file to disk and will not notice until the write finishes.</source>
@@ -23356,7 +23384,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The last ping got no reply. kazoo drops the connection after %2 of silence.</source>
-        <translation>上一个心跳没有应答：沉默 %2 后，kazoo 断开连接。</translation>
+        <translation>上一个心跳没有应答：等待 %2 后，kazoo 断开连接。</translation>
     </message>
     <message>
         <source>%1 is not an outstanding proposal, so the ACK is ignored.</source>
@@ -23376,7 +23404,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client never got in line or has already left, so there is nothing to release. In this case, Curator throws IllegalMonitorStateException, and kazoo returns False.</source>
-        <translation>它没有参与这里，或者早已结束：没有什么可以释放，什么也不会发生。Curator 在这里抛出 IllegalMonitorStateException，kazoo 返回 False。</translation>
+        <translation>客户端没有参与，或者早已退出，没有什么可释放的。这种情况下 Curator 抛出 IllegalMonitorStateException，kazoo 返回 False。</translation>
     </message>
     <message>
         <source>No child has this request&apos;s UUID, so the create has not been applied on this server. The client sends it again.</source>
@@ -23388,15 +23416,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No writer is ahead of this client (sequence number %2), so it holds the read lock, which it can share with other readers.</source>
-        <translation>编号 %2 前面没有写者：它可以读，和所有前面没有写者的读者一起。</translation>
+        <translation>编号 %2 前面没有写锁请求，可以获得读锁，并与其他读锁共享。</translation>
     </message>
     <message>
         <source>The client (sequence number %1) watches a writer ahead of it (sequence number %2). Readers do not wait for each other, so several may wake up at once.</source>
-        <translation>编号 %1 前面有一个写者。它监听那一个，编号 %2；读者之间互不等待，一起醒来也无妨。</translation>
+        <translation>编号 %1 前面有写锁请求（编号 %2），所以监听它。读锁之间互不等待，一起被唤醒也无妨。</translation>
     </message>
     <message>
         <source>Each member has an ephemeral znode that stays in the group as long as the session that created it is alive. This client&apos;s session is %1.</source>
-        <translation>组里有以它命名的临时节点，只要创建它的会话还在，它就在。这个客户端的会话是 %1。</translation>
+        <translation>组里有一个以该成员命名的临时节点，创建它的会话在，节点就在。这个客户端的会话是 %1。</translation>
     </message>
     <message>
         <source>The instance is registered as an ephemeral znode that holds its address. The znode is deleted when session %1 ends.</source>
@@ -23404,7 +23432,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The element is added to the queue with sequence number %1. Its znode is persistent, so it outlives the client.</source>
-        <translation>元素已入队，编号 %1；它的 znode 是持久的，比客户端活得久。</translation>
+        <translation>元素已入队，编号 %1。这是持久节点，客户端退出后仍然保留。</translation>
     </message>
     <message>
         <source>The client cannot tell whether the element was added, even from the znode names. It adds the element again, which may create a duplicate.</source>
@@ -23412,7 +23440,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client deleted the element with sequence number %1, so nobody else can have taken it. Elements taken by this client: %2.</source>
-        <translation>编号 %1 的 delete 已执行：别人不可能取走这个元素。这是它取到的第 %2 个元素。</translation>
+        <translation>编号 %1 的 delete 已执行：别人不可能取走这个元素。这是该客户端取到的第 %2 个元素。</translation>
     </message>
     <message>
         <source>The eviction task ran %1 late, as if the process had been frozen. Every lease is extended by that much.</source>
@@ -23432,7 +23460,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-3104: NEWLEADER is queued after the commits up to %1, but the snapshot that must precede them has not been read yet.</source>
-        <translation>ZOOKEEPER-3104：NEWLEADER 已排在直到 %1 的已提交事务之后，而必须走在这一切前面的快照还没有读取。</translation>
+        <translation>ZOOKEEPER-3104：NEWLEADER 已排在直到 %1 的已提交事务之后，而必须最先发出的快照还没有生成。</translation>
     </message>
     <message>
         <source>%1 arrived after TRUNC and is not added to the committedLog (bug trunc-leaves-gap).</source>
@@ -23440,7 +23468,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This program ignores connection state changes. It assumes that the lock is held until explicitly released, so it writes with fencing token %1.</source>
-        <translation>这个程序不监听连接状态。在它释放锁之前，锁对象一直说它持有锁：它带着防护令牌 %1 写入。</translation>
+        <translation>这个程序不监听连接状态。释放之前，锁对象一直显示持有锁，所以程序带着防护令牌 %1 照常写入。</translation>
     </message>
     <message>
         <source>The request is %1 bytes, but jute.maxbuffer allows only %2, so the connection is closed.</source>
@@ -23456,11 +23484,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This znode has no children and has not been modified for %1, so the leader submits a request to delete it.</source>
-        <translation>这个 znode 没有子节点，且已有 %1 未被写入：leader 请求自己删除它。</translation>
+        <translation>这个 znode 没有子节点，且已有 %1 未被写入：leader 发起删除。</translation>
     </message>
     <message>
         <source>There is still no quorum, so this server starts serving reads to clients that allow read-only mode. Its tree is at %1.</source>
-        <translation>仍然没有过半：本服务器开始用它在 %1 时的树，回答允许只读的客户端的读请求。</translation>
+        <translation>仍未过半：本服务器开始用截至 %1 的本地数据，为允许只读的客户端处理读请求。</translation>
     </message>
     <message>
         <source>This server is in read-only mode, so it rejects the %1 request with NOTREADONLY.</source>
@@ -23476,7 +23504,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Configuration version %1 gives this server a different leader or role, so the server closes its connection.</source>
-        <translation>版本为 %1 的集群配置让本服务器换了 leader 或角色：它关闭连接。</translation>
+        <translation>版本为 %1 的集群配置改变了本服务器的 leader 或角色，于是关闭连接。</translation>
     </message>
     <message>
         <source>This vote carries a newer configuration (version %1), so this server adopts that configuration and restarts the election.</source>
@@ -23488,7 +23516,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This server has handed over leadership, so the ACK for %1 is not counted.</source>
-        <translation>本 leader 已交出领导权：对 %1 的 ACK 不再计数。</translation>
+        <translation>本服务器已交出 leader 角色：对 %1 的 ACK 不再计数。</translation>
     </message>
     <message>
         <source>The reconfiguration named %1 as the leader, so no election is needed.</source>
@@ -23556,7 +23584,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client considers session %1 LOST, so it stops holding or waiting. Other clients may have had their turn in the meantime.</source>
-        <translation>对这个客户端来说，会话 %1 已结束（LOST），所以它不再持有或等待。此后可能已轮到过别人。</translation>
+        <translation>对这个客户端来说，会话 %1 已结束（LOST），所以不再持有或等待。此后可能已轮到其他客户端。</translation>
     </message>
     <message>
         <source>%1 has a quorum (votes: %2 received, %3 needed). This server waits in case a better vote arrives (finalizeWait).</source>
@@ -23579,15 +23607,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A preferred %1 to %2, because epoch %3 was higher than %4.</source>
-        <translation>%A 选 %1 而不选 %2，因为 epoch %3 高于 %4。</translation>
+        <translation>%1 的 epoch（%3）比 %2 的（%4）大，所以 %A 投给 %1。</translation>
     </message>
     <message>
         <source>%A preferred %1 to %2, because zxid %4 was newer than %5.</source>
-        <translation>%A 选 %1 而不选 %2，因为 zxid %4 比 %5 新。</translation>
+        <translation>%1 的 zxid（%4）比 %2 的（%5）大，所以 %A 投给 %1。</translation>
     </message>
     <message>
         <source>%A preferred %1 to %2. Their epochs and zxids were equal, so the larger id won.</source>
-        <translation>%A 选 %1 而不选 %2：两者的 epoch 和 zxid 相同，myid 大的胜出。</translation>
+        <translation>%1 与 %2 的 epoch、zxid 都相同，%A 投给 myid 更大的 %1。</translation>
     </message>
     <message>
         <source>%A got a vote for %1, which it was already voting for.</source>
@@ -23615,7 +23643,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was still in round %2, so %A told it about round %3.</source>
-        <translation>%1 当时还在第 %2 轮，所以 %A 告诉它已经到了第 %3 轮。</translation>
+        <translation>%1 还在第 %2 轮，所以 %A 告诉对方现在已是第 %3 轮。</translation>
     </message>
     <message>
         <source>%A told %1 that %2 had already been elected.</source>
@@ -23647,7 +23675,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A chose %1, because %1 had a quorum of votes and no better vote arrived.</source>
-        <translation>%A 选定了 %1，因为 %1 的票数已够，而且没有更好的选票到达。</translation>
+        <translation>%1 的票数已够，也没有更好的选票，于是 %A 选定 %1。</translation>
     </message>
     <message>
         <source>%A heard from a quorum that %1 was already the leader, so it needed no election.</source>
@@ -23695,7 +23723,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had already accepted epoch %1, so its reply did not count toward the quorum.</source>
-        <translation>%A 之前已经接受过 epoch %1，所以判断是否过半时，它的应答不算数。</translation>
+        <translation>%A 之前已接受过 epoch %1，所以这次应答不计入过半。</translation>
     </message>
     <message>
         <source>%A refused a leader with epoch %1, because it had already accepted epoch %2.</source>
@@ -23703,7 +23731,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A dropped %1, because %1 had a newer history than the leader.</source>
-        <translation>%1 当时的历史比 leader 还新，所以 %A 断开了与它的连接。</translation>
+        <translation>%1 的数据比 leader 还新，所以 %A 断开了连接。</translation>
     </message>
     <message>
         <source>%A counted the ACKs for epoch %3: %1 so far, %2 needed.</source>
@@ -23711,23 +23739,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum accepted epoch %3, so %A began to synchronize its followers.</source>
-        <translation>过半服务器接受了 epoch %3，于是 %A 开始同步它的 follower。</translation>
+        <translation>过半服务器接受了 epoch %3，于是 %A 开始向 follower 同步数据。</translation>
     </message>
     <message>
         <source>%A was elected, but no quorum joined it within %1, so it gave up.</source>
-        <translation>%A 当选了，但 %1 内没有过半服务器加入，于是它放弃了。</translation>
+        <translation>%A 当选了，但 %1 内连上的服务器未过半，只好放弃。</translation>
     </message>
     <message>
         <source>%A could not join %1 yet, and tried again.</source>
-        <translation>%A 当时还加入不了 %1，于是又试了一次。</translation>
+        <translation>%A 暂时连不上 %1，于是重试。</translation>
     </message>
     <message>
         <source>%A chose %1, but could not join it, and started looking for a leader again.</source>
-        <translation>%A 选定了 %1，却没能加入它，于是重新开始寻找 leader。</translation>
+        <translation>%A 选定了 %1，却没能成为其 follower，于是重新选举。</translation>
     </message>
     <message>
         <source>%A and its learner were both at zxid %1, so there was nothing to send.</source>
-        <translation>%A 和它的 learner 的 zxid 当时都是 %1，所以没有需要发送的内容。</translation>
+        <translation>%A 与 learner 的 zxid 都是 %1，不需要补发。</translation>
     </message>
     <message>
         <source>%A sent a full snapshot, because forceSnapshotSync was set.</source>
@@ -23735,11 +23763,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lacked its learner&apos;s write %1, so it told the learner to go back to %2.</source>
-        <translation>%A 没有 learner 的写入 %1，所以让 learner 退回到 %2。</translation>
+        <translation>learner 多出的事务 %1 在 %A 上不存在，所以 learner 要回退到 %2。</translation>
     </message>
     <message>
         <source>%A sent its learner the writes after %1, up to %2.</source>
-        <translation>%A 把 %1 之后直到 %2 的写入发给了 learner。</translation>
+        <translation>%A 把 %1 之后直到 %2 的事务补发给了 learner。</translation>
     </message>
     <message>
         <source>%A read the writes after %1 from its disk, because they were no longer in memory.</source>
@@ -23747,7 +23775,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A could not continue from its learner&apos;s zxid %1, so it sent a snapshot.</source>
-        <translation>%A 无法从 learner 的 zxid %1 接着往下发，所以发送了快照。</translation>
+        <translation>learner 的 zxid 是 %1，%A 无法从这里增量补发，所以发送了快照。</translation>
     </message>
     <message>
         <source>%A started forwarding all writes after %1 to its new learner.</source>
@@ -23755,7 +23783,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A stored its leader&apos;s history and epoch %2, and acknowledged NEWLEADER.</source>
-        <translation>%A 保存了 leader 的历史和 epoch %2，并确认了 NEWLEADER。</translation>
+        <translation>%A 保存了 leader 同步来的数据和 epoch %2，并确认了 NEWLEADER。</translation>
     </message>
     <message>
         <source>%A&apos;s timeout ran out, but %A was too busy with its disk to notice.</source>
@@ -23767,7 +23795,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum had %A&apos;s history, so %A could serve clients in epoch %3.</source>
-        <translation>过半服务器已有 %A 的历史，所以 %A 可以在 epoch %3 中为客户端提供服务了。</translation>
+        <translation>过半服务器已与 %A 完成同步，%A 可以在 epoch %3 对外服务了。</translation>
     </message>
     <message>
         <source>%A did not count an ACK from %1, which was for %2 instead of %3.</source>
@@ -23811,7 +23839,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A proposed write %1.</source>
-        <translation>%A 提议了写入 %1。</translation>
+        <translation>%A 发出了提议 %1。</translation>
     </message>
     <message>
         <source>%A stepped down, because epoch %1 had run out of zxids.</source>
@@ -23819,7 +23847,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A logged write %1 and sent an ACK.</source>
-        <translation>%A 把写入 %1 记入日志，并发出 ACK。</translation>
+        <translation>%A 把事务 %1 记入日志，并发出 ACK。</translation>
     </message>
     <message>
         <source>%1 was the only server, so it ran standalone and needed no election.</source>
@@ -23827,7 +23855,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A runs standalone, so it committed write %1 as soon as that was on its disk.</source>
-        <translation>%A 以单机模式运行，所以写入 %1 一落盘就提交了。</translation>
+        <translation>%A 以单机模式运行，所以事务 %1 一落盘就提交了。</translation>
     </message>
     <message>
         <source>%A had to finish writing its log before it could look for a leader.</source>
@@ -23839,15 +23867,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A committed write %1, because a quorum had acknowledged it.</source>
-        <translation>过半服务器已确认写入 %1，所以 %A 提交了它。</translation>
+        <translation>事务 %1 得到过半确认，%A 将其提交。</translation>
     </message>
     <message>
         <source>Write %1 had enough ACKs, but %A had to commit %2 first.</source>
-        <translation>写入 %1 的 ACK 已经够了，但 %A 当时必须先提交 %2。</translation>
+        <translation>事务 %1 的 ACK 已经够了，但 %A 当时必须先提交 %2。</translation>
     </message>
     <message>
         <source>%A ignored a late ACK from %P, because write %1 was already committed.</source>
-        <translation>写入 %1 已经提交，所以 %A 忽略了 %P 迟到的 ACK。</translation>
+        <translation>事务 %1 已经提交，所以 %A 忽略了 %P 迟到的 ACK。</translation>
     </message>
     <message>
         <source>%A ignored an ACK for %1, which it was not waiting for.</source>
@@ -23859,7 +23887,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A learned that write %1 was committed.</source>
-        <translation>%A 得知写入 %1 已经提交。</translation>
+        <translation>%A 得知事务 %1 已经提交。</translation>
     </message>
     <message>
         <source>%A got COMMIT %1 without its proposal, and only logged a warning.</source>
@@ -23871,11 +23899,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A, an observer, applied the committed write %1 without sending an ACK.</source>
-        <translation>%A 是 observer，它直接应用了已提交的写入 %1，不发送 ACK。</translation>
+        <translation>%A 是 observer，它直接应用了已提交的事务 %1，不发送 ACK。</translation>
     </message>
     <message>
         <source>%A ignored a message about write %1, because observers wait for INFORM.</source>
-        <translation>%A 忽略了一条关于写入 %1 的消息，因为 observer 只等 INFORM。</translation>
+        <translation>%A 忽略了一条关于事务 %1 的消息，因为 observer 只等 INFORM。</translation>
     </message>
     <message>
         <source>%A replied to a sync request right after its last COMMIT.</source>
@@ -23895,15 +23923,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A dropped %1, which had not acknowledged write %2 within %3.</source>
-        <translation>%1 没有在 %3 内确认写入 %2，所以 %A 断开了与它的连接。</translation>
+        <translation>%1 没有在 %3 内确认事务 %2，所以 %A 断开了与它的连接。</translation>
     </message>
     <message>
         <source>%A heard nothing from %1 for %2, and dropped it.</source>
-        <translation>%A 已有 %2 没收到 %1 的消息，于是断开了与它的连接。</translation>
+        <translation>%A 已有 %2 没收到 %1 的消息，于是断开了连接。</translation>
     </message>
     <message>
         <source>%A heard nothing from its leader, %1, for %2 and gave up.</source>
-        <translation>%A 已有 %2 没收到 leader %1 的消息，于是放弃了它。</translation>
+        <translation>%A 已有 %2 没收到 leader %1 的消息，于是不再跟随。</translation>
     </message>
     <message>
         <source>%A lost its connection to its leader, %1.</source>
@@ -23935,7 +23963,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A found epoch %1 on its disk, which was older than its last write, %2.</source>
-        <translation>%A 当时磁盘上的 epoch 是 %1，比它最后的写入 %2 还旧。</translation>
+        <translation>%A 当时磁盘上的 epoch 是 %1，比它最后的事务 %2 还旧。</translation>
     </message>
     <message>
         <source>%A&apos;s files disagreed: it had accepted epoch %1, but was in epoch %2.</source>
@@ -23979,7 +24007,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A accepted %P, which had seen nothing that %A lacked.</source>
-        <translation>%A 接受了 %P，因为 %P 见过的数据 %A 都有。</translation>
+        <translation>%P 见过的数据 %A 都有，所以 %A 接受了连接。</translation>
     </message>
     <message>
         <source>%A closed a client&apos;s connection, because it was not serving.</source>
@@ -23991,7 +24019,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A replied from its own tree, at zxid %1.</source>
-        <translation>%A 用自己的数据树（zxid %1）作了应答。</translation>
+        <translation>%A 直接用本地数据（zxid %1）应答。</translation>
     </message>
     <message>
         <source>%A runs standalone, so %1&apos;s request had to wait for the disk.</source>
@@ -24019,7 +24047,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The container&apos;s last child was gone, so %A decided to delete it.</source>
-        <translation>容器节点的最后一个子节点已不在，所以 %A 决定删除它。</translation>
+        <translation>容器节点已没有子节点，所以 %A 决定删除这个容器。</translation>
     </message>
     <message>
         <source>%A kept a container, because it had never had a child.</source>
@@ -24039,7 +24067,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had not heard from %1 in time, so it decided to expire the session.</source>
-        <translation>%A 没有及时收到 %1 的消息，于是决定让会话过期。</translation>
+        <translation>%A 没有及时收到 %1 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>An injected fault made %A decide to expire %1&apos;s session early.</source>
@@ -24047,15 +24075,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A, the new leader, gave every session a full timeout again.</source>
-        <translation>新 leader %A 让每个会话的超时重新计时。</translation>
+        <translation>新 leader %A 上任，所有会话的超时重新计时。</translation>
     </message>
     <message>
         <source>%A did not know %1&apos;s session, and replied that it had expired.</source>
-        <translation>%A 不认识 %1 的会话，于是应答说它已过期。</translation>
+        <translation>%A 查不到 %1 的会话，于是应答“会话已过期”。</translation>
     </message>
     <message>
         <source>%A got a wrong password for %1&apos;s session, and replied that it had expired.</source>
-        <translation>%A 收到的 %1 会话密码不对，于是应答说它已过期。</translation>
+        <translation>%1 的会话密码不对，于是 %A 应答“会话已过期”。</translation>
     </message>
     <message>
         <source>%A heard from the leader about %1&apos;s session only after the connection had closed.</source>
@@ -24067,11 +24095,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A stored %1&apos;s credentials for this connection, to check them against ACLs later.</source>
-        <translation>%A 为这条连接记下了 %1 的凭据，只有 ACL 才会检查它。</translation>
+        <translation>%A 为这条连接记下了 %1 的凭据，到检查 ACL 时才会用到。</translation>
     </message>
     <message>
         <source>%A did not know the scheme of %1&apos;s credentials, and closed the connection.</source>
-        <translation>%A 不认识 %1 的凭据所用的 scheme，于是关闭了连接。</translation>
+        <translation>%A 不支持 %1 所用的认证方式（scheme），于是关闭了连接。</translation>
     </message>
     <message>
         <source>%A replied to %1&apos;s exists request without checking the ACL (ZOOKEEPER-2590).</source>
@@ -24079,7 +24107,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A still had no quorum, so it started serving read-only clients.</source>
-        <translation>%A 当时仍凑不够过半服务器，于是开始为只读客户端提供服务。</translation>
+        <translation>%A 仍然凑不够过半服务器，于是开始为只读客户端提供服务。</translation>
     </message>
     <message>
         <source>%A was in read-only mode, so it rejected the %1 request.</source>
@@ -24103,7 +24131,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A sent %2 to %1, and kept the persistent watch.</source>
-        <translation>%A 向 %1 发送了 %2，并保留了持久监听。</translation>
+        <translation>%A 向 %1 发送 %2，持久监听继续有效。</translation>
     </message>
     <message>
         <source>%A set a persistent watch for %1.</source>
@@ -24123,7 +24151,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had no such watch of %1 to remove.</source>
-        <translation>%A 上当时没有 %1 的这种监听可以移除。</translation>
+        <translation>%A 上没有 %1 的这类监听，无法移除。</translation>
     </message>
     <message>
         <source>%A confirmed that %1 had the watch, and kept it.</source>
@@ -24179,7 +24207,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got AUTHFAILED, which left it unable to make any more requests.</source>
-        <translation>%A 得到了 AUTHFAILED，之后的请求都会失败。</translation>
+        <translation>%A 收到 AUTHFAILED，之后的请求都会失败。</translation>
     </message>
     <message>
         <source>%A&apos;s library did not send the %1 request, because its path was invalid.</source>
@@ -24227,7 +24255,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had nothing to release at %T.</source>
-        <translation>%A 当时在 %T 没有什么可以释放的。</translation>
+        <translation>%A 当时没有持有 %T，无需释放。</translation>
     </message>
     <message>
         <source>%A gave up on %T, because its create request failed with %2.</source>
@@ -24263,15 +24291,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A acquired the lock on %T.</source>
-        <translation>%A 获得了 %T 上的锁。</translation>
+        <translation>%A 获得了锁 %T。</translation>
     </message>
     <message>
         <source>%A had to wait for %T, and watched the holder&apos;s znode, like all other waiters.</source>
-        <translation>%A 曾等待 %T，和其他等待者一样监听了持有者的 znode。</translation>
+        <translation>%A 开始排队等 %T，和其他等待者一样监听持有者的节点。</translation>
     </message>
     <message>
         <source>The znode that %A wanted to watch was already gone, so %A looked at the line for %T again.</source>
-        <translation>%A 想监听的 znode 已经没有了，于是它重新查看 %T 的队伍。</translation>
+        <translation>%A 要监听的节点已经不在了，于是重新查看 %T 的队列。</translation>
     </message>
     <message>
         <source>%A looked at the line for %T again, to see whether its turn had come.</source>
@@ -24283,15 +24311,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A repeated its delete, because a znode left under %T would block everyone.</source>
-        <translation>%A 重发了删除请求，因为留在 %T 下的 znode 会挡住所有人。</translation>
+        <translation>%A 重发了删除请求，因为留在 %T 下的 znode 会堵住队列。</translation>
     </message>
     <message>
         <source>%A lost its connection, so it could no longer be sure of its place at %T.</source>
-        <translation>%A 的连接断了，所以它当时无法再确定自己在 %T 的位置。</translation>
+        <translation>%A 的连接断了，无法再确定自己在 %T 的排位。</translation>
     </message>
     <message>
         <source>%A reconnected with the same session, and kept its place at %T.</source>
-        <translation>%A 用同一个会话重新连上，保住了在 %T 的位置。</translation>
+        <translation>%A 用原来的会话重新连上，在 %T 的排位不变。</translation>
     </message>
     <message>
         <source>%A took %T with a znode of its old session, with no way to notice its deletion.</source>
@@ -24299,11 +24327,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A acquired the read lock on %T, because no writer was ahead of it.</source>
-        <translation>%A 前面没有写者，所以它获得了 %T 上的读锁。</translation>
+        <translation>前面没有客户端等写锁，所以 %A 获得了 %T 的读锁。</translation>
     </message>
     <message>
         <source>%A had to wait for a writer that was ahead of it at %T.</source>
-        <translation>%A 曾在 %T 等待排在它前面的写者。</translation>
+        <translation>%A 开始在 %T 排队，等前面的写锁释放。</translation>
     </message>
     <message>
         <source>%A won the election for %T.</source>
@@ -24311,7 +24339,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, so it stepped down at %T: its session could expire unnoticed.</source>
-        <translation>%A 的连接断了，所以它在 %T 主动退位了：它的会话可能在不知不觉中过期。</translation>
+        <translation>%A 的连接断了，会话随时可能过期，所以它主动放弃了 %T 的 leader 身份。</translation>
     </message>
     <message>
         <source>%A got %1, so it read %T again and set a new watch.</source>
@@ -24319,7 +24347,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had a new session, so it started over with %T.</source>
-        <translation>%A 有了新会话，于是在 %T 从头开始。</translation>
+        <translation>%A 有了新会话，于是重新参与 %T。</translation>
     </message>
     <message>
         <source>%T did not exist yet, so %A set a watch for its creation.</source>
@@ -24331,15 +24359,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, which by itself did not remove it from %T.</source>
-        <translation>%A 失去了连接，但这本身并不会把它从 %T 中移除。</translation>
+        <translation>%A 的连接断了，但不会因此就被移出 %T。</translation>
     </message>
     <message>
         <source>%A registered under %T, with an ephemeral znode that holds its address.</source>
-        <translation>%A 在 %T 下注册了一个临时节点，里面是它的地址。</translation>
+        <translation>%A 在 %T 下注册了临时节点，写入了自己的地址。</translation>
     </message>
     <message>
         <source>%A was disconnected, and kept its last known copy of %T, which could go stale.</source>
-        <translation>%A 的连接断了。它当时保留了最后一次读到的 %T，内容可能已经过时。</translation>
+        <translation>%A 的连接断了，只能沿用上次读到的 %T，内容可能已过时。</translation>
     </message>
     <message>
         <source>%A got %1, and read only that znode into its cache.</source>
@@ -24347,7 +24375,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got %1, and removed that znode from its cache.</source>
-        <translation>%A 收到了 %1，把那个 znode 从缓存中移除。</translation>
+        <translation>%A 收到 %1，把对应的节点从缓存中移除。</translation>
     </message>
     <message>
         <source>%A began to wait for the barrier %T to be deleted.</source>
@@ -24355,7 +24383,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A passed the barrier %T, because that znode did not exist.</source>
-        <translation>屏障 %T 的 znode 当时不存在，所以 %A 通过了。</translation>
+        <translation>屏障节点 %T 不存在，所以 %A 直接通过。</translation>
     </message>
     <message>
         <source>%A began to wait at %T, where it counted %2 of %3 participants at that time.</source>
@@ -24427,7 +24455,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The resource accepted %A&apos;s write with token %1.</source>
-        <translation>资源接受了 %A 带着令牌 %1 的写入。</translation>
+        <translation>资源接受了 %A 的写入（令牌 %1）。</translation>
     </message>
     <message>
         <source>The resource accepted %A&apos;s write without checking its token.</source>
@@ -24435,7 +24463,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The packet had to wait at a link that was cut.</source>
-        <translation>数据包曾停在一条被切断的链路前。</translation>
+        <translation>链路被切断，数据包滞留在途中。</translation>
     </message>
     <message>
         <source>The packet was lost, because its receiver was down.</source>
@@ -24683,7 +24711,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A committed write %1, because it had a quorum in both configurations.</source>
-        <translation>写入 %1 在两份配置中都已过半，所以 %A 提交了它。</translation>
+        <translation>事务 %1 在两份配置中都已过半，所以 %A 提交了它。</translation>
     </message>
     <message>
         <source>The new configuration lacked a quorum (voters connected and up to date: %1, needed: %2).</source>
@@ -24691,7 +24719,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, %A preferred %1 to %2 only for its larger id.</source>
-        <translation>规则已关闭，%A 仅因为 myid 更大就选 %1 而不选 %2。</translation>
+        <translation>规则已关闭，%A 只比较 myid，于是投给 %1 而不是 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A counted a vote from round %1 in round %2.</source>
@@ -24699,7 +24727,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, %A acknowledged write %1 before it was on disk.</source>
-        <translation>规则已关闭，写入 %1 还没落盘，%A 就确认了它。</translation>
+        <translation>规则已关闭，事务 %1 还没落盘，%A 就确认了它。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A forgot that it had accepted epoch %1.</source>
@@ -24711,11 +24739,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, a learner kept write %1 instead of going back to %2.</source>
-        <translation>规则已关闭，learner 保留了写入 %1，而没有退回到 %2。</translation>
+        <translation>规则已关闭，learner 保留了事务 %1，而没有退回到 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A committed write %1 before the earlier write %2.</source>
-        <translation>规则已关闭，更早的写入 %2 还没提交，%A 就先提交了写入 %1。</translation>
+        <translation>规则已关闭，更早的事务 %2 还没提交，%A 就先提交了事务 %1。</translation>
     </message>
     <message>
         <source>With the rule disabled, a packet overtook an earlier one on the same connection.</source>
@@ -24723,11 +24751,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, %A did not send write %1 to %2, which was still synchronizing.</source>
-        <translation>规则已关闭，%A 没有把写入 %1 发给还在同步的 %2。</translation>
+        <translation>规则已关闭，%A 没有把事务 %1 发给还在同步的 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A started serving before a quorum had its history.</source>
-        <translation>规则已关闭，拿到 %A 历史的服务器还未过半，%A 就开始提供服务了。</translation>
+        <translation>规则已关闭，完成同步的服务器还未过半，%A 就开始提供服务了。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A stayed the leader without a quorum.</source>
@@ -24743,11 +24771,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the rule disabled, %A applied write %1 before it was committed.</source>
-        <translation>规则已关闭，写入 %1 还没提交，%A 就应用了它。</translation>
+        <translation>规则已关闭，事务 %1 还没提交，%A 就应用了它。</translation>
     </message>
     <message>
         <source>%A sent only a DIFF, so its learner kept write %1, which the leader lacked (ZOOKEEPER-1154).</source>
-        <translation>%A 只发送了 DIFF，所以 learner 保留了 leader 没有的写入 %1（ZOOKEEPER-1154）。</translation>
+        <translation>%A 只发送了 DIFF，所以 learner 保留了 leader 没有的事务 %1（ZOOKEEPER-1154）。</translation>
     </message>
     <message>
         <source>%A took %1 as its last zxid, although its data ended at %2 (ZOOKEEPER-2355).</source>
@@ -24795,7 +24823,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A acknowledged write %1 before NEWLEADER, so the leader would mix up the two ACKs (ZOOKEEPER-4685).</source>
-        <translation>%A 还没确认 NEWLEADER 就先确认了写入 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
+        <translation>%A 还没确认 NEWLEADER 就先确认了事务 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
     </message>
     <message>
         <source>%A started serving with its tree only at %2, before it had applied all committed writes (ZOOKEEPER-3023).</source>
@@ -24803,7 +24831,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A mistook write %1 for NEWLEADER, so no server would apply it (ZOOKEEPER-1277).</source>
-        <translation>%A 把写入 %1 误当成 NEWLEADER，所以没有服务器会应用它（ZOOKEEPER-1277）。</translation>
+        <translation>%A 把事务 %1 误当成 NEWLEADER，所以没有服务器会应用它（ZOOKEEPER-1277）。</translation>
     </message>
     <message>
         <source>%A queued NEWLEADER before it had read the snapshot that must come first (ZOOKEEPER-3104).</source>
@@ -24827,7 +24855,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A left write %1 out of its committedLog, because it arrived after TRUNC.</source>
-        <translation>写入 %1 是在 TRUNC 之后到达的，%A 没有把它加入 committedLog。</translation>
+        <translation>事务 %1 是在 TRUNC 之后到达的，%A 没有把它加入 committedLog。</translation>
     </message>
     <message>
         <source>%A did not count the vote of %1, which was not a voter, but replied with its own vote for %2.</source>
@@ -24859,7 +24887,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lacked its learner&apos;s write %1, and its own next write was in another epoch, so it sent a snapshot.</source>
-        <translation>%A 没有 learner 的写入 %1，而它自己的下一个写入属于另一个 epoch，所以发送了快照。</translation>
+        <translation>learner 多出的事务 %1 在 %A 上不存在，而 %A 的下一个事务属于另一个 epoch，所以发送了快照。</translation>
     </message>
     <message>
         <source>%A did not count this ACK, which was only the reply to UPTODATE.</source>
@@ -24871,7 +24899,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A held a sync request back for the commit of write %1.</source>
-        <translation>%A 暂缓处理 sync 请求，直到写入 %1 提交。</translation>
+        <translation>%A 暂缓处理 sync 请求，直到事务 %1 提交。</translation>
     </message>
     <message>
         <source>%A put %1&apos;s read in line behind %1&apos;s earlier request.</source>
@@ -24883,7 +24911,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A rejected the %1 request with %2. Even so, the request got a zxid and was logged.</source>
-        <translation>%A 拒绝了 %1 请求（%2）。即便如此，该请求仍得到了一个 zxid 并记入日志。</translation>
+        <translation>%A 拒绝了 %1 请求（%2），但仍为它分配了 zxid 并记入日志。</translation>
     </message>
     <message>
         <source>%A removed its watchers, and sent them a %2 event.</source>
@@ -24915,7 +24943,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s disk was full, so %A stopped logging and acknowledging writes.</source>
-        <translation>%A 的磁盘当时已满，所以 %A 停止了记录和确认写入。</translation>
+        <translation>%A 的磁盘已满，不再写日志，也不再返回 ACK。</translation>
     </message>
     <message>
         <source>%A could not store epoch %1, because its disk was full.</source>
@@ -24927,7 +24955,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s library gave up on its session, after %2 without a connection.</source>
-        <translation>%A 的客户端库在断开 %2 之后放弃了会话。</translation>
+        <translation>%A 已断开 %2，客户端库放弃了会话。</translation>
     </message>
     <message>
         <source>%A had a new session, so it went to the back of the line for %T.</source>
@@ -24935,7 +24963,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for %T, and watched only the znode ahead of its own.</source>
-        <translation>%A 当时需要等待 %T，只监听了排在自己前面的那个节点。</translation>
+        <translation>%A 开始排队等 %T，只监听前一个节点。</translation>
     </message>
     <message>
         <source>%A did not notify %1, which had no permission to read the znode.</source>
@@ -24947,7 +24975,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A gave up %T and asked to delete its znode.</source>
-        <translation>%A 放弃了 %T，并请求删除自己的 znode。</translation>
+        <translation>%A 退出 %T，请求删除自己的节点。</translation>
     </message>
     <message>
         <source>%A was no voter in the new configuration, so it named %1 as its successor.</source>
@@ -24955,7 +24983,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A did not apply write %1 at once, because that needed a separate step after the commit.</source>
-        <translation>%A 没有立即应用写入 %1，因为应用是提交之后单独的一步。</translation>
+        <translation>%A 没有立即应用事务 %1，因为应用是提交之后单独的一步。</translation>
     </message>
     <message>
         <source>%1 had missed a change to the znode, so %A sent %2 as soon as %1 had reconnected.</source>
@@ -24963,11 +24991,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A sent its watches again on the new connection.</source>
-        <translation>%A 在新连接上重新发送了自己的监听。</translation>
+        <translation>%A 重连后重新注册了监听。</translation>
     </message>
     <message>
         <source>%A&apos;s library stopped using its session, so %A could no longer count on its place at %T.</source>
-        <translation>%A 的客户端库停用了它的会话，所以 %A 不能再指望自己在 %T 的位置。</translation>
+        <translation>%A 的客户端库放弃了会话，%A 在 %T 的排位随之作废。</translation>
     </message>
     <message>
         <source>%A could no longer use its session, so it could not continue at %T.</source>
@@ -24983,7 +25011,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka on %A got too few renewals, so it entered self-preservation and stopped evicting.</source>
-        <translation>%A 上的 Eureka 收到的续约太少，于是进入了自我保护，停止了剔除实例。</translation>
+        <translation>%A 上的 Eureka 收到的续约太少，于是进入自我保护，不再剔除实例。</translation>
     </message>
     <message>
         <source>%A got %1, which woke it up at %T.</source>
@@ -24995,7 +25023,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A sent %2 to %1, and removed a one-time watch.</source>
-        <translation>%A 向 %1 发送了 %2，并移除了一个一次性监听。</translation>
+        <translation>%A 向 %1 发送 %2，这个一次性监听随即失效。</translation>
     </message>
 </context>
 <context>
@@ -25010,7 +25038,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The larger id wins, regardless of history.</source>
-        <translation>id 较大者获胜，不管它的历史如何。</translation>
+        <translation>myid 较大者获胜，不管数据新旧。</translation>
     </message>
     <message>
         <source>Votes from an older round are ignored.</source>
@@ -25030,11 +25058,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A new epoch is higher than any epoch that its quorum has promised, and each promise is written to disk.</source>
-        <translation>新 epoch 大于其过半服务器承诺过的任何 epoch，且承诺已经落盘。</translation>
+        <translation>新 epoch 大于过半服务器承诺过的任何 epoch，且承诺已经落盘。</translation>
     </message>
     <message>
         <source>A new leader synchronizes its followers before they serve clients.</source>
-        <translation>新 leader 先让 follower 同步，follower 才提供服务。</translation>
+        <translation>follower 先与新 leader 完成同步，才提供服务。</translation>
     </message>
     <message>
         <source>The follower keeps entries that the leader does not have.</source>
@@ -25070,7 +25098,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A leader stays in charge even with no followers.</source>
-        <translation>没有人跟随的 leader 继续领导。</translation>
+        <translation>没有 follower 的 leader 也不退位。</translation>
     </message>
     <message>
         <source>Only the leader can end a session, and it does so with a transaction.</source>
@@ -25094,7 +25122,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader sends nothing, so a follower serves whatever history it has.</source>
-        <translation>leader 什么也不发：follower 带着自己现有的历史就提供服务。</translation>
+        <translation>leader 什么也不发：follower 直接用现有的数据提供服务。</translation>
     </message>
     <message>
         <source>The leader starts serving clients as soon as a quorum has acknowledged its epoch.</source>
@@ -25102,7 +25130,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Votes are compared by epoch, then by zxid, then by id.</source>
-        <translation>比较选票时，先比 epoch，再比 zxid，最后比服务器 id（myid）。</translation>
+        <translation>比较选票时，先比 epoch，再比 zxid，最后比 myid。</translation>
     </message>
     <message>
         <source>A follower truncates any log entries that its leader does not have.</source>
@@ -25133,7 +25161,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>It was the %1 from %2 to %3.</source>
-        <translation>它是 %2 发给 %3 的 %1。</translation>
+        <translation>这是 %2 发给 %3 的 %1。</translation>
     </message>
     <message>
         <source>Packets that were still queued may be lost.</source>
@@ -25153,7 +25181,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A read-only server will do.</source>
-        <translation>也接受只读服务器。</translation>
+        <translation>允许连接只读服务器。</translation>
     </message>
     <message>
         <source>This is the naive recipe.</source>
@@ -25193,7 +25221,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server without a quorum can serve reads.</source>
-        <translation>未过半的服务器也能处理读请求。</translation>
+        <translation>未过半时，服务器仍可处理读请求。</translation>
     </message>
     <message>
         <source>The network is unreliable.</source>
@@ -25232,7 +25260,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Turns this run into a worksheet for students, with an answer key</source>
-        <translation>把这次运行写成供学生填写的练习，并附答案</translation>
+        <translation>根据这次运行生成供学生填写的练习题，并附答案</translation>
     </message>
     <message>
         <source>Branches</source>
@@ -25264,7 +25292,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Shows this branch side by side with the run it branched from</source>
-        <translation>把分支和它的来源并排显示</translation>
+        <translation>并排显示这个分支和它所源自的运行</translation>
     </message>
     <message>
         <source>Compare with the next branch</source>
@@ -25272,7 +25300,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Compare with</source>
-        <translation>对比的分支</translation>
+        <translation>与指定分支对比</translation>
     </message>
     <message>
         <source>Stepping mode</source>
@@ -25328,7 +25356,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Faults, requests, and panels apply to the outlined branch</source>
-        <translation>故障、请求和面板都属于带边框的分支</translation>
+        <translation>故障、请求和面板都作用于带边框的分支</translation>
     </message>
     <message>
         <source>Stops comparing. The other branch is kept.</source>
@@ -25384,7 +25412,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Shows notes, the correct answer, votes, and a timer on your own screen</source>
-        <translation>在你自己的屏幕上显示备注、正确答案、票数和时钟</translation>
+        <translation>在你自己的屏幕上显示备注、正确答案、票数和计时器</translation>
     </message>
     <message>
         <source>Swap screens</source>
@@ -25404,7 +25432,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Open recent</source>
-        <translation>最近打开的</translation>
+        <translation>最近打开的文件</translation>
     </message>
     <message>
         <source>Save</source>
@@ -25488,11 +25516,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Find a violation…</source>
-        <translation>寻找违反性质的运行…</translation>
+        <translation>查找反例…</translation>
     </message>
     <message>
         <source>Searches for a property violation in many random runs, or in every possible run of a small ensemble</source>
-        <translation>在大量随机运行中，或在小集群的所有运行中，查找被违反的性质</translation>
+        <translation>通过大量随机运行，或穷举小集群的所有运行，查找违反性质的情况</translation>
     </message>
     <message>
         <source>Details</source>
@@ -25556,7 +25584,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Steps forward. At a question, reveals the answer.</source>
-        <translation>前进一步。遇到问题时，显示接下来发生什么。</translation>
+        <translation>前进一步；答题时则揭晓答案。</translation>
     </message>
     <message>
         <source>Back</source>
@@ -25572,15 +25600,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Step forward, even at a question</source>
-        <translation>前进一步，遇到问题时也只走一步</translation>
+        <translation>单步前进（答题时也只走一步）</translation>
     </message>
     <message>
         <source>Go to the next violation</source>
-        <translation>转到下一次违反</translation>
+        <translation>跳到下一处违规</translation>
     </message>
     <message>
         <source>Skips ahead in the script to the next property violation</source>
-        <translation>在脚本中跳到性质被违反的位置</translation>
+        <translation>跳到脚本中下一处违反性质的位置</translation>
     </message>
     <message>
         <source>One event</source>
@@ -25624,7 +25652,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Play at a constant time scale</source>
-        <translation>按时间比例播放</translation>
+        <translation>按固定倍速播放</translation>
     </message>
     <message>
         <source>Advances by a fixed amount of simulated time per second instead of step by step</source>
@@ -25644,7 +25672,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Open demos at the violation</source>
-        <translation>在违反性质处打开演示</translation>
+        <translation>打开演示时跳到违规处</translation>
     </message>
     <message>
         <source>Next lesson</source>
@@ -25664,7 +25692,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Enter at a question</source>
-        <translation>遇到问题时按 Enter</translation>
+        <translation>答题时按 Enter</translation>
     </message>
     <message>
         <source>Enter a show of hands: for each option, type the count and press Enter</source>
@@ -25676,7 +25704,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Ask a question here</source>
-        <translation>就此刻提问</translation>
+        <translation>在此处出题</translation>
     </message>
     <message>
         <source>Asks the class to predict what happens next. Press again for another question.</source>
@@ -25696,7 +25724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Opens a branch in which that answer is correct</source>
-        <translation>打开一个分支，在其中这个答案是对的</translation>
+        <translation>打开一个能让这个答案成立的分支</translation>
     </message>
     <message>
         <source>Vote again</source>
@@ -25712,7 +25740,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each question waits for your answer and offers hints. Questions you miss come back later.</source>
-        <translation>问题会等你作答并给出提示。答错的问题稍后会再次出现。</translation>
+        <translation>每道题都会等你作答，并可给出提示。答错的题稍后会再次出现。</translation>
     </message>
     <message>
         <source>Hint</source>
@@ -25724,7 +25752,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Has clients run a recipe, such as a lock, election, barrier, or queue</source>
-        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
+        <translation>让客户端运行一个典型应用，如锁、选举、屏障、队列</translation>
     </message>
     <message>
         <source>Go to the related waiting client</source>
@@ -25732,7 +25760,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Goes to the waiting client associated with the selected packet, ACK, session, or znode</source>
-        <translation>从数据包、ACK、会话或 znode 转到它所属的等待中的客户端</translation>
+        <translation>从所选的数据包、ACK、会话或 znode，转到与之相关、正在等待的客户端</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -25752,7 +25780,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Restarts the server from the data on its disk</source>
-        <translation>用它磁盘上的数据重新启动</translation>
+        <translation>用磁盘上的数据重启这台服务器</translation>
     </message>
     <message>
         <source>Freeze or thaw a server</source>
@@ -25760,7 +25788,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Suspends the server, as a long GC pause would</source>
-        <translation>让它暂停，就像一次很长的垃圾回收</translation>
+        <translation>暂停这台服务器，相当于一次长时间的 GC 停顿</translation>
     </message>
     <message>
         <source>Force a timeout</source>
@@ -25780,11 +25808,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Drag a line between the servers to split them</source>
-        <translation>然后在服务器之间拖出一条线</translation>
+        <translation>在服务器之间拖出一条线，把它们隔开</translation>
     </message>
     <message>
         <source>Partition by choosing sides…</source>
-        <translation>按边分区…</translation>
+        <translation>手动分组并分区…</translation>
     </message>
     <message>
         <source>Heal all links</source>
@@ -25828,11 +25856,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Sets up the servers and clients for a new sandbox</source>
-        <translation>选择新沙盒的服务器和客户端</translation>
+        <translation>为新沙盒设置服务器和客户端</translation>
     </message>
     <message>
         <source>Play traffic</source>
-        <translation>播放流量</translation>
+        <translation>模拟流量</translation>
     </message>
     <message>
         <source>Click the power button of the leader, %1.</source>
@@ -25928,7 +25956,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Move from item to item. Press Enter to open an item&apos;s menu.</source>
-        <translation>逐个选择对象。Enter 打开它的菜单。</translation>
+        <translation>逐个选择对象，按 Enter 打开所选对象的菜单。</translation>
     </message>
     <message>
         <source>Blank the screen</source>
@@ -25968,7 +25996,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Go to the next or previous control. Space or Enter activates a button.</source>
-        <translation>下一个或上一个控件。空格或 Enter 按下按钮。</translation>
+        <translation>转到下一个或上一个控件，按空格或 Enter 触发按钮。</translation>
     </message>
     <message>
         <source>Esc</source>
@@ -26044,7 +26072,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Switches views automatically to match the lesson or your actions, until you choose a view yourself</source>
-        <translation>视图跟随课程或操作切换，直到你自己选定一个</translation>
+        <translation>视图随课程或操作自动切换，手动选择视图后停止</translation>
     </message>
     <message>
         <source>Split</source>
@@ -26128,7 +26156,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Back to your run</source>
-        <translation>回到你的运行</translation>
+        <translation>回到我的实验</translation>
     </message>
     <message>
         <source>You have started over.</source>
@@ -26184,7 +26212,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Play a challenge</source>
-        <translation>进行挑战</translation>
+        <translation>开始挑战</translation>
     </message>
     <message>
         <source>Next challenge</source>
@@ -26200,7 +26228,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Some challenges cannot be won. Click here if you think that this is one.</source>
-        <translation>有些挑战无法完成。如果你认为这个就是，请单击这里。</translation>
+        <translation>有些挑战无法完成。如果你认为本题就是这样，请单击这里。</translation>
     </message>
     <message>
         <source>Try without this rule</source>
@@ -26212,7 +26240,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Copies a link that opens this point in the run, with this view</source>
-        <translation>复制一个链接，它会以当前视图打开这个时间点</translation>
+        <translation>复制链接，打开后即是当前的时间点和视图</translation>
     </message>
     <message>
         <source>Saves an image of the view or the timeline</source>
@@ -26256,7 +26284,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Explains your win from your own run</source>
-        <translation>根据你自己的运行解释获胜的原因</translation>
+        <translation>结合你的操作，解释为什么过关</translation>
     </message>
     <message>
         <source>The servers will restart one at a time, but no server can be spared, so the quorum will be lost. Click Next or Play to watch.</source>
@@ -26293,11 +26321,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>set by %1</source>
-        <translation>%1 写的值</translation>
+        <translation>来自 %1</translation>
     </message>
     <message>
         <source>Takes the commands of zkCli and zkServer.sh</source>
-        <translation>接受 zkCli 和 zkServer.sh 的命令</translation>
+        <translation>支持 zkCli 和 zkServer.sh 命令</translation>
     </message>
     <message>
         <source>Add or remove a server</source>
@@ -26321,7 +26349,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Race</source>
-        <translation>竞争</translation>
+        <translation>并发写</translation>
     </message>
     <message>
         <source>Two clients on different servers write at the same moment</source>
@@ -26333,7 +26361,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Requests wait for Next or Play, so that you can put several in flight</source>
-        <translation>请求会等到你单击“下一步”或“播放”，这样可以让多个请求同时处于传输中</translation>
+        <translation>请求先不发出，等你单击“下一步”或“播放”，以便让多个请求同时在途</translation>
     </message>
     <message>
         <source>The run was paused, so %1 started at the same moment.</source>
@@ -26389,7 +26417,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 connected as the administrator just for the reconfig.</source>
-        <translation>%1 只是为了 reconfig 才以管理员身份连接。</translation>
+        <translation>%1 以管理员身份连接，仅用于执行 reconfig。</translation>
     </message>
     <message>
         <source>By %1 on %2.</source>
@@ -26401,11 +26429,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>by a new client</source>
-        <translation>由新客户端</translation>
+        <translation>用新客户端</translation>
     </message>
     <message>
         <source>by %1</source>
-        <translation>由 %1</translation>
+        <translation>用 %1</translation>
     </message>
     <message>
         <source>Choose the client and the znode</source>
@@ -26421,7 +26449,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The class gets the projector, and you keep this window</source>
-        <translation>学生看投影仪，这个窗口留给你</translation>
+        <translation>学生看投影，你继续使用这个窗口</translation>
     </message>
     <message>
         <source>This screen only</source>
@@ -26624,7 +26652,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s last applied write must be one zxid, such as 9 or 2.9.</source>
-        <translation>%1 最后应用的写操作必须是一个 zxid，例如 9 或 2.9。</translation>
+        <translation>%1 最后应用的事务必须是一个 zxid，例如 9 或 2.9。</translation>
     </message>
     <message>
         <source>For %1, type one zxid, or the last zxid of each epoch in order, such as 5.2 6.2.</source>
@@ -26636,19 +26664,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s disk can begin with at most %2 writes.</source>
-        <translation>%1 的磁盘上最初最多只能有 %2 个写操作。</translation>
+        <translation>%1 的磁盘上最初最多只能有 %2 个事务。</translation>
     </message>
     <message>
         <source>%1&apos;s counter can be at most %2, because ZabLab has to simulate each of the leader&apos;s writes.</source>
-        <translation>%1 的计数器最大为 %2，因为 leader 的每个写操作都要真实执行。</translation>
+        <translation>%1 的计数器最大为 %2，因为 leader 的每个事务都要真实执行。</translation>
     </message>
     <message>
         <source>%1&apos;s last applied write can be at most %2 writes behind the leader&apos;s last zxid.</source>
-        <translation>%1 最后应用的写操作最多只能比 leader 最后的 zxid 落后 %2 个。</translation>
+        <translation>%1 最后应用的事务最多只能比 leader 最后的 zxid 落后 %2 个。</translation>
     </message>
     <message>
         <source>%1 can have at most %2 writes of its epoch while it has applied none of them.</source>
-        <translation>%1 在本 epoch 一个写操作都没有应用时，最多只能有 %2 个写操作。</translation>
+        <translation>%1 在本 epoch 一个事务都没有应用时，最多只能有 %2 个事务。</translation>
     </message>
     <message numerus="yes">
         <source>%1&apos;s epoch has room for %n clients, because each session takes a zxid.</source>
@@ -26662,7 +26690,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is not running, so it has applied nothing. Leave Applied blank.</source>
-        <translation>%1 没有运行，所以没有应用任何写操作。请将“已应用”留空。</translation>
+        <translation>%1 没有运行，所以没有应用任何事务。请将“已应用”留空。</translation>
     </message>
     <message>
         <source>%1 of %2 voters</source>
@@ -26682,19 +26710,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot leave an epoch at %2 if %3 leaves it at %4, because later epochs build on the same history.</source>
-        <translation>不可能 %1 接在 %2 之后，而 %3 接在 %4 之后，因为较晚的 epoch 都建立在同一份历史上。</translation>
+        <translation>不可能 %1 接在 %2 之后，而 %3 接在 %4 之后，因为较晚的 epoch 都建立在同一份日志上。</translation>
     </message>
     <message>
         <source>%1 cannot be a follower with zxid %2, because a newer epoch began after %3, and each follower got that history when it joined.</source>
-        <translation>%1 不可能带着 %2 跟随，因为更新的 epoch 从 %3 开始，每个 follower 加入时都得到了这份历史。</translation>
+        <translation>%1 作为 follower 不可能只到 %2：较新的 epoch 是在 %3 之后开始的，每个 follower 加入时都已同步到这里。</translation>
     </message>
     <message>
         <source>%1 cannot be in epoch %2, because no quorum has the history that it began with.</source>
-        <translation>%1 不可能处于 epoch %2，因为拥有这个 epoch 起始历史的服务器未过半。</translation>
+        <translation>%1 不可能处于 epoch %2，因为拥有该 epoch 起始数据的服务器未过半。</translation>
     </message>
     <message>
         <source>%1 cannot have %2, because an observer gets only committed writes.</source>
-        <translation>%1 不可能有 %2，因为 observer 只会收到已提交的写操作。</translation>
+        <translation>%1 不可能有 %2，因为 observer 只会收到已提交的事务。</translation>
     </message>
     <message>
         <source>%1 cannot have applied %2, because its log ends at %3.</source>
@@ -26702,7 +26730,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s last applied write cannot be %2, because it applied its log up to %3 when it joined.</source>
-        <translation>%1 最后应用的写操作不可能是 %2，因为它加入时已把日志应用到 %3。</translation>
+        <translation>%1 最后应用的事务不可能是 %2，因为它加入时已把日志应用到 %3。</translation>
     </message>
     <message>
         <source>%1 must have applied %2, because it waits for no COMMIT.</source>
@@ -26710,7 +26738,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot have applied %2, because that write has reached only %3.</source>
-        <translation>%1 不可能已应用 %2，因为这个写操作只到达了 %3。</translation>
+        <translation>%1 不可能已应用 %2，因为这个事务只到达了 %3。</translation>
     </message>
     <message>
         <source>%1 cannot have applied %2 here, because its leader, %3, applies as it commits, and is at %4.</source>
@@ -26726,7 +26754,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A stopped server has writes that the leader lacks, so ZabLab assumes that %1 has just begun epoch %2.</source>
-        <translation>有一台已停止的服务器带有 leader 没有的写操作，所以 ZabLab 假定 %1 刚刚开始 epoch %2。</translation>
+        <translation>有一台已停止的服务器带有 leader 没有的事务，所以 ZabLab 假定 %1 刚刚开始 epoch %2。</translation>
     </message>
     <message>
         <source>ZabLab assumes that %1 joined epoch %2, because that epoch needed a quorum.</source>
@@ -26734,7 +26762,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot have %2, because an ensemble&apos;s first writes are in epoch 1. Add 1 to every epoch.</source>
-        <translation>%1 不可能有 %2，因为集群最早的写操作属于 epoch 1。请把每个 epoch 都加 1。</translation>
+        <translation>%1 不可能有 %2，因为集群最早的事务属于 epoch 1。请把每个 epoch 都加 1。</translation>
     </message>
     <message>
         <source>%1&apos;s zxid reads as epoch 0 and counter %2, because the counter has eight hex digits. Did you mean %3?</source>
@@ -26742,11 +26770,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot be a follower with zxid %2, because its leader, %3, is only at %4. Let %1 lead, or set it to “starts”.</source>
-        <translation>%1 不可能带着 %2 跟随，因为它的 leader %3 只到 %4。请让 %1 当 leader，或把它设为“即将启动”。</translation>
+        <translation>%1 作为 follower，zxid 不可能是 %2，因为 leader %3 只到 %4。请让 %1 当 leader，或把 %1 设为“即将启动”。</translation>
     </message>
     <message>
         <source>ZabLab shows your %1 as %2: epoch %3, counter %4.</source>
-        <translation>你输入的 %1 在这里是 %2：epoch %3 的第 %4 个写操作。</translation>
+        <translation>你输入的 %1 在这里是 %2：epoch %3 的第 %4 个事务。</translation>
     </message>
     <message>
         <source>ZabLab reads your %1 as a vote, with a myid and the zxid %2. For an epoch and a counter, type 2.9.</source>
@@ -26754,7 +26782,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZabLab shows your %1 as %2, because an ensemble has no writes in epoch 0.</source>
-        <translation>你输入的 %1 在这里是 %2，因为集群在 epoch 0 没有写操作。</translation>
+        <translation>你输入的 %1 在这里是 %2，因为集群在 epoch 0 没有事务。</translation>
     </message>
     <message>
         <source>ZabLab assumes that %1 has %2 too. To leave that out, type %3 %4.</source>
@@ -26762,11 +26790,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZabLab cannot make %1 newer than %3, because %2 only marks the start of an epoch. Give both the same zxid, or add a write.</source>
-        <translation>ZabLab 无法让 %1 比 %3 更新，因为 %2 只标记 epoch 的开始。请给两者相同的 zxid，或加一个写操作。</translation>
+        <translation>ZabLab 无法让 %1 比 %3 更新，因为 %2 只标记 epoch 的开始。请给两者相同的 zxid，或加一个事务。</translation>
     </message>
     <message>
         <source>Your %1 marks the start of epoch %3, and is not a write.</source>
-        <translation>你输入的 %1 标记 epoch %3 的开始，不是写操作。</translation>
+        <translation>你输入的 %1 标记 epoch %3 的开始，不是事务。</translation>
     </message>
 </context>
 <context>
@@ -27190,7 +27218,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Crash %1</source>
-        <translation>使 %1 崩溃</translation>
+        <translation>让 %1 崩溃</translation>
     </message>
     <message>
         <source>Restart %1</source>
@@ -27220,7 +27248,7 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>OFF</source>
         <comment>a stopped server that is not a member</comment>
-        <translation>已关闭</translation>
+        <translation>已关机</translation>
     </message>
     <message>
         <source>auth failed</source>
@@ -27247,7 +27275,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was elected, but no quorum joined it in time, so it gave up.</source>
-        <translation>%1 已当选，但及时加入的服务器未过半，于是放弃了。</translation>
+        <translation>%1 已当选，但按时连上的服务器未过半，只好放弃。</translation>
     </message>
     <message>
         <source>%1 lost its quorum and stepped down.</source>
@@ -27259,11 +27287,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 sent the missing writes to %2 (DIFF).</source>
-        <translation>%1 把缺失的写入发给了 %2（DIFF）。</translation>
+        <translation>%1 把缺少的事务补发给了 %2（DIFF）。</translation>
     </message>
     <message>
         <source>%1 told %2 to discard writes that are not in the leader&apos;s history (TRUNC).</source>
-        <translation>%1 要求 %2 丢弃不在 leader 历史中的写入（TRUNC）。</translation>
+        <translation>%1 要求 %2 丢弃 leader 没有的事务（TRUNC）。</translation>
     </message>
     <message>
         <source>%1 sent a snapshot of its whole tree to %2 (SNAP).</source>
@@ -27291,11 +27319,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 discarded the writes after %2.</source>
-        <translation>%1 丢弃了 %2 之后的写入。</translation>
+        <translation>%1 丢弃了 %2 之后的事务。</translation>
     </message>
     <message>
         <source>%1 received the missing writes, up to %2.</source>
-        <translation>%1 收到了缺失的写入，补到了 %2。</translation>
+        <translation>%1 收到了缺少的事务，补齐到 %2。</translation>
     </message>
     <message>
         <source>%1 forwarded the request to the leader, %2.</source>
@@ -27303,7 +27331,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 rejected the request. Even so, the request gets a zxid and is logged.</source>
-        <translation>%1 拒绝了该请求。即便如此，该请求仍会得到一个 zxid 并记入日志。</translation>
+        <translation>%1 拒绝了该请求，但仍会为它分配 zxid 并记入日志。</translation>
     </message>
     <message>
         <source>%1 was the first follower to receive PROPOSAL %2.</source>
@@ -27319,7 +27347,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 applied write %2.</source>
-        <translation>%1 应用了写入 %2。</translation>
+        <translation>%1 应用了事务 %2。</translation>
     </message>
     <message>
         <source>%1 created a znode under %2.</source>
@@ -27347,7 +27375,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 got CONNECTIONLOSS instead of a reply.</source>
-        <translation>%1 没有收到应答，而是得到了 CONNECTIONLOSS。</translation>
+        <translation>%1 没有收到应答，请求以 CONNECTIONLOSS 结束。</translation>
     </message>
     <message>
         <source>%1 counted the votes for %2: %3 so far, %4 needed.</source>
@@ -27379,11 +27407,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 switched to %2, the best candidate it has seen: same history, larger id.</source>
-        <translation>在 %1 见过的选票中，投给 %2 的最好：历史相同，myid 更大。于是 %1 改投。</translation>
+        <translation>%1 改投 %2：数据一样新，而 %2 的 myid 目前最大。</translation>
     </message>
     <message>
         <source>%1 tried to connect to %2, which does not answer.</source>
-        <translation>%1 尝试连接 %2，但它没有回应。</translation>
+        <translation>%1 尝试连接 %2，但对方没有应答。</translation>
     </message>
     <message>
         <source>%2 no longer hears from %1, but a session lasts for its timeout, rounded up to the leader&apos;s next tick.</source>
@@ -27399,11 +27427,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 has the newest history so far, by epoch and then by zxid, so %1 switched to %2.</source>
-        <translation>先比 epoch、再比 zxid，%2 的历史目前最新，所以 %1 改投 %2。</translation>
+        <translation>先比 epoch、再比 zxid，%2 的数据目前最新，所以 %1 改投 %2。</translation>
     </message>
     <message>
         <source>%2 lacked nothing, so %1 sent an empty DIFF.</source>
-        <translation>%2 没有缺失写入，所以 %1 发送了空的 DIFF。</translation>
+        <translation>%2 的数据是全的，所以 %1 发送了空的 DIFF。</translation>
     </message>
     <message>
         <source>%1 started a new round. Each voted for itself.</source>
@@ -27428,11 +27456,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum has %1&apos;s history, so %1 leads epoch %3. %2 started serving.</source>
-        <translation>过半服务器已有 %1 的历史，%1 成为 epoch %3 的 leader。%2 开始服务。</translation>
+        <translation>过半服务器已完成同步，%1 成为 epoch %3 的 leader。%2 开始服务。</translation>
     </message>
     <message>
         <source>%1 replied to %2 from its own tree, asking nobody.</source>
-        <translation>%1 直接用自己的数据树应答了 %2。</translation>
+        <translation>%1 直接用本地数据应答了 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s connection to %2 closed, so it started looking.</source>
@@ -27440,7 +27468,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 switched to %2: newest history so far, then largest id.</source>
-        <translation>目前历史最新的服务器中 %2 的 myid 最大，%1 改投 %2。</translation>
+        <translation>目前数据最新的服务器中 %2 的 myid 最大，%1 改投 %2。</translation>
     </message>
     <message>
         <source>No better vote arrived, so %1 chose %2.</source>
@@ -27942,7 +27970,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The sessions of %1 expired without any ephemeral znodes.</source>
-        <translation>%1 的会话已过期，它们没有临时节点。</translation>
+        <translation>%1 的会话过期了（它们没有临时节点）。</translation>
     </message>
     <message>
         <source>The sessions of %1 expired, so their ephemeral znodes were deleted.</source>
@@ -27966,7 +27994,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot connect: they reach no server that has a leader.</source>
-        <translation>%1 无法连接：它们连不上任何有 leader 的服务器。</translation>
+        <translation>%1 无法连接：能访问到的服务器都没有 leader。</translation>
     </message>
     <message>
         <source>%1 still have their watches on %2.</source>
@@ -27974,7 +28002,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 are gone, although nobody deleted them.</source>
-        <translation>%1 不见了，尽管没有人删除它们。</translation>
+        <translation>没有人删除 %1，它们却不见了。</translation>
     </message>
     <message>
         <source>The sessions of %1 are still alive.</source>
@@ -27986,11 +28014,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The library of %1, Curator, gave up their sessions by itself, after a whole timeout without a connection.</source>
-        <translation>%1 的客户端库 Curator 在整个超时时间内都没有连接，于是自行放弃了会话。</translation>
+        <translation>%1 断开的时间达到了会话超时，客户端库 Curator 自行放弃了会话。</translation>
     </message>
     <message>
         <source>%1 cannot be changed or deleted until a leader has a quorum again.</source>
-        <translation>在 leader 重新得到过半支持之前，%1 不能被修改或删除。</translation>
+        <translation>集群恢复可用之前，%1 无法修改或删除。</translation>
     </message>
     <message>
         <source>%1 have not been notified about %2 so far.</source>
@@ -27998,7 +28026,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 still have their znodes under %2.</source>
-        <translation>%1 在 %2 下的 znode 都还在。</translation>
+        <translation>%1 在 %2 下的节点都还在。</translation>
     </message>
     <message>
         <source>Servers</source>
@@ -28057,7 +28085,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 wrote “%4” to %2 through %3.</source>
-        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
+        <translation>%1 通过 %3 把 %2 的值改为“%4”。</translation>
     </message>
     <message>
         <source>%1 deleted %2 through %3.</source>
@@ -28065,11 +28093,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 read %2 from %3: “%4”.</source>
-        <translation>%1 从 %3 读取了 %2：“%4”。</translation>
+        <translation>%1 从 %3 读取 %2，读到“%4”。</translation>
     </message>
     <message>
         <source>%1 read %2 from %3: no data.</source>
-        <translation>%1 从 %3 读取了 %2：没有数据。</translation>
+        <translation>%1 从 %3 读取 %2，数据为空。</translation>
     </message>
     <message>
         <source>%1&apos;s %2 request succeeded.</source>
@@ -28089,7 +28117,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 stopped in the middle of its request.</source>
-        <translation>%1 在请求进行到一半时停止了。</translation>
+        <translation>%1 的请求还没完成，进程就停止了。</translation>
     </message>
     <message>
         <source>%1 set a watch for the next change to %2.</source>
@@ -28117,7 +28145,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s watch fired: %2.</source>
-        <translation>%1 的监听被触发：%2。</translation>
+        <translation>%1 的监听触发了，事件是 %2。</translation>
     </message>
     <message>
         <source>The watches of %1 clients fired.</source>
@@ -28125,35 +28153,35 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was committed, but %2 got no reply.</source>
-        <translation>写入 %1 已提交，但 %2 没有收到应答。</translation>
+        <translation>事务 %1 已提交，但 %2 没有收到应答。</translation>
     </message>
     <message>
         <source>Write %1 survived, because %2 had it and won the election.</source>
-        <translation>写入 %1 保留了下来，因为 %2 有这次写入并且当选了。</translation>
+        <translation>事务 %1 保留了下来，因为当选的 %2 有这个事务。</translation>
     </message>
     <message>
         <source>Write %1 survived: it was already committed, and %2 had it.</source>
-        <translation>写入 %1 保留了下来：它已经提交，而且 %2 有这次写入。</translation>
+        <translation>事务 %1 保留了下来：它早已提交，%2 的日志里也有。</translation>
     </message>
     <message>
         <source>Write %1 was lost, because %2 won the election without it.</source>
-        <translation>写入 %1 丢失了，因为当选的 %2 没有这次写入。</translation>
+        <translation>事务 %1 丢失了，因为当选的 %2 没有这个事务。</translation>
     </message>
     <message>
         <source>Write %1 is undecided: it survives only if the next leader has it.</source>
-        <translation>写入 %1 还没有定论：只有下一任 leader 有它，它才会保留下来。</translation>
+        <translation>事务 %1 的去留还没有定论：下一任 leader 的日志里有，它才会保留。</translation>
     </message>
     <message>
         <source>%1 got no reply, and no leader has proposed its write.</source>
-        <translation>%1 没有收到应答，也没有 leader 提议过它的写入。</translation>
+        <translation>%1 没有收到应答，leader 也没有为这次写入发出过提议。</translation>
     </message>
     <message>
         <source>Write %1 is stuck: it has %2 ACKs and needs %3.</source>
-        <translation>写入 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
+        <translation>事务 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
     </message>
     <message>
         <source>Write %1 is stuck: it has %2 ACK and needs %3.</source>
-        <translation>写入 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
+        <translation>事务 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
     </message>
     <message>
         <source>%1 cannot connect yet: a new session is a write (ACKs: %2 so far, %3 needed).</source>
@@ -28161,15 +28189,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync is stuck behind write %2, which cannot reach a quorum.</source>
-        <translation>%1 的 sync 卡在写入 %2 后面，而这次写入得不到过半确认。</translation>
+        <translation>%1 的 sync 卡住了：排在前面的事务 %2 得不到过半确认。</translation>
     </message>
     <message>
         <source>%1&apos;s %4 request is stuck: %2 cannot reach its leader, %3.</source>
-        <translation>%1 的 %4 请求卡住了：%2 连不上它的 leader %3。</translation>
+        <translation>%1 的 %4 请求卡住了：%2 连不上 leader %3。</translation>
     </message>
     <message>
         <source>%1&apos;s %4 request is stuck: %2&apos;s leader, %3, is frozen.</source>
-        <translation>%1 的 %4 请求卡住了：%2 的 leader %3 被冻结了。</translation>
+        <translation>%1 的 %4 请求卡住了：%2 跟随的 leader %3 被冻结了。</translation>
     </message>
     <message>
         <source>%1 cannot connect yet: a session needs the leader, and %2 gets no reply from %3.</source>
@@ -28177,15 +28205,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is stuck: its server, %2, is frozen.</source>
-        <translation>%1 卡住了：它的服务器 %2 被冻结了。</translation>
+        <translation>%1 卡住了：所连的服务器 %2 被冻结了。</translation>
     </message>
     <message>
         <source>%1 cannot connect: it reaches no server that has a leader.</source>
-        <translation>%1 无法连接：它连不上任何有 leader 的服务器。</translation>
+        <translation>%1 无法连接：能访问到的服务器都没有 leader。</translation>
     </message>
     <message>
         <source>%1 is frozen, so its request waits until it thaws.</source>
-        <translation>%1 被冻结了，它的请求要等到解冻之后。</translation>
+        <translation>%1 被冻结了，请求要等解冻后才能继续。</translation>
     </message>
     <message>
         <source>%1 is connected to %2.</source>
@@ -28197,11 +28225,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 kept its session and is connected to %2.</source>
-        <translation>%1 保住了会话，现在连接着 %2。</translation>
+        <translation>%1 已连接到 %2，会话不变。</translation>
     </message>
     <message>
         <source>%1 now knows that its session is over.</source>
-        <translation>%1 现在知道自己的会话已经结束。</translation>
+        <translation>%1 已得知自己的会话结束了。</translation>
     </message>
     <message>
         <source>%1 has no session to lose.</source>
@@ -28209,15 +28237,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s session expired, so %2 was deleted.</source>
-        <translation>%1 的会话过期了，所以 %2 被删除。</translation>
+        <translation>%1 的会话过期，%2 随之被删除。</translation>
     </message>
     <message>
         <source>%1&apos;s session expired, so its znode under %2 was deleted.</source>
-        <translation>%1 的会话过期了，所以它在 %2 下的 znode 被删除。</translation>
+        <translation>%1 的会话过期，它在 %2 下的节点随之被删除。</translation>
     </message>
     <message>
         <source>%1&apos;s session expired, so its %2 ephemeral znodes were deleted.</source>
-        <translation>%1 的会话过期了，所以它的 %2 个临时节点被删除。</translation>
+        <translation>%1 的会话过期，它的 %2 个临时节点随之被删除。</translation>
     </message>
     <message>
         <source>The traffic has started again.</source>
@@ -28229,7 +28257,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is in line for %2 and watches %3&apos;s znode.</source>
-        <translation>%1 在排队等待 %2，并监听 %3 的 znode。</translation>
+        <translation>%1 正在排队等 %2，监听的是 %3 的节点。</translation>
     </message>
     <message>
         <source>%1 is waiting for a change at %2.</source>
@@ -28245,7 +28273,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lost its place at %2.</source>
-        <translation>%1 失去了在 %2 中的位置。</translation>
+        <translation>%1 在 %2 的排位已失效。</translation>
     </message>
     <message>
         <source>%1 still thinks that it holds %2.</source>
@@ -28269,11 +28297,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is the leader, and the ensemble is serving clients.</source>
-        <translation>%1 是 leader，集群正在为客户端服务。</translation>
+        <translation>%1 是 leader，集群正常对外服务。</translation>
     </message>
     <message>
         <source>%1 took over from %2.</source>
-        <translation>%1 接替了 %2。</translation>
+        <translation>%1 接替 %2 成为 leader。</translation>
     </message>
     <message>
         <source>%1 was elected again.</source>
@@ -28293,7 +28321,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was lost, even though it had been committed.</source>
-        <translation>写入 %1 虽然已经提交，还是丢失了。</translation>
+        <translation>事务 %1 虽然已经提交，还是丢失了。</translation>
     </message>
     <message>
         <source>%1 was back with its quorum before a timeout ran out, so it remains the leader.</source>
@@ -28301,15 +28329,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No server is running, so clients get no replies.</source>
-        <translation>没有服务器在运行，客户端收不到应答。</translation>
+        <translation>所有服务器都已停机，客户端收不到应答。</translation>
     </message>
     <message>
         <source>No leader can be elected: the largest side has %1 voters, and a quorum needs %2.</source>
-        <translation>选不出 leader：最大的一侧只有 %1 个投票者，而选举需要 %2 个。</translation>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票者，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: the largest side has %1 voter, and a quorum needs %2.</source>
-        <translation>选不出 leader：最大的一侧只有 %1 个投票者，而选举需要 %2 个。</translation>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票者，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>The election keeps failing: the votes go to %1, but %1 cannot reach a quorum.</source>
@@ -28317,7 +28345,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>After %1, there is still no leader with a quorum.</source>
-        <translation>过了 %1，仍然没有得到过半支持的 leader。</translation>
+        <translation>%1 过去了，仍然没有服务器得到过半支持、成为 leader。</translation>
     </message>
     <message>
         <source>%1 are down.</source>
@@ -28357,23 +28385,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 joined %2 and got the missing writes in a DIFF.</source>
-        <translation>%1 加入了 %2，并通过 DIFF 补上了缺少的写入。</translation>
+        <translation>%1 开始跟随 %2，并通过 DIFF 补齐了数据。</translation>
     </message>
     <message>
         <source>%1 joined %2 and got a full snapshot.</source>
-        <translation>%1 加入了 %2，并收到了完整的快照。</translation>
+        <translation>%1 开始跟随 %2，并收到了完整的快照。</translation>
     </message>
     <message>
         <source>An fsync on %1 now takes %2.</source>
-        <translation>%1 上的一次 fsync 现在需要 %2。</translation>
+        <translation>%1 现在每次 fsync 要 %2。</translation>
     </message>
     <message>
         <source>After %1, %2 is still waiting.</source>
-        <translation>过了 %1，%2 仍在等待。</translation>
+        <translation>%1 过去了，%2 仍在等待。</translation>
     </message>
     <message>
         <source>%1&apos;s watches fired: %2 and %3.</source>
-        <translation>%1 的监听被触发：%2 和 %3。</translation>
+        <translation>%1 的监听触发了，事件是 %2 和 %3。</translation>
     </message>
     <message>
         <source>%1&apos;s child watch on %2 did not fire: no direct child was created or deleted.</source>
@@ -28385,19 +28413,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 joined %2 without any write to build on, and got a full snapshot.</source>
-        <translation>%1 加入 %2 时还没有任何写入，于是收到了完整的快照。</translation>
+        <translation>%1 本地没有任何数据，所以跟随 %2 时收到了完整的快照。</translation>
     </message>
     <message>
         <source>It followed from this event: %1</source>
-        <translation>它由这个事件引起：%1</translation>
+        <translation>起因是这个事件：%1</translation>
     </message>
     <message>
         <source>The deciding events are no longer in memory. Go back in the run to see them.</source>
-        <translation>起决定作用的事件已不在内存中。回退运行即可看到它们。</translation>
+        <translation>起决定作用的事件已不在内存中，回退到之前的时间点即可查看。</translation>
     </message>
     <message>
         <source>ZabLab cannot trace this to a single decision.</source>
-        <translation>ZabLab 无法把它归结到某一个决定。</translation>
+        <translation>ZabLab 找不到单一的起因。</translation>
     </message>
     <message>
         <source>%1 have crashed.</source>
@@ -28409,7 +28437,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The partition separates %2 from %1.</source>
-        <translation>网络分区把 %2 与 %1 隔开了。</translation>
+        <translation>%2 与 %1 之间有网络分区。</translation>
     </message>
     <message>
         <source>%2&apos;s links to %1 are cut.</source>
@@ -28425,11 +28453,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A message between %1 and %2 takes %3.</source>
-        <translation>%1 与 %2 之间的一条消息要走 %3。</translation>
+        <translation>%1 与 %2 之间的单向延迟是 %3。</translation>
     </message>
     <message>
         <source>%1 crashed.</source>
-        <translation>%1 崩溃了。</translation>
+        <translation>%1 崩溃。</translation>
     </message>
     <message>
         <source>%1 were frozen.</source>
@@ -28441,7 +28469,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A partition separated %2 from %1.</source>
-        <translation>一次网络分区把 %2 与 %1 隔开了。</translation>
+        <translation>%2 与 %1 之间发生网络分区。</translation>
     </message>
     <message>
         <source>%2&apos;s links to %1 were cut.</source>
@@ -28453,15 +28481,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 keeps its role until syncLimit runs out, in %2.</source>
-        <translation>%1 会保持当前角色，直到 %2 后 syncLimit 到期。</translation>
+        <translation>%1 暂时保持当前角色，syncLimit 还有 %2 才到期。</translation>
     </message>
     <message>
         <source>%1 keeps waiting until initLimit runs out, in %2.</source>
-        <translation>%1 会一直等到 %2 后 initLimit 到期。</translation>
+        <translation>%1 会继续等待，initLimit 还有 %2 才到期。</translation>
     </message>
     <message>
         <source>%1 gives up on its server only when its own timeout runs out, in %2.</source>
-        <translation>%1 要等到 %2 后自己的超时到期，才会放弃这台服务器。</translation>
+        <translation>%1 还要再等 %2 才会超时，那时才放弃这台服务器。</translation>
     </message>
     <message>
         <source>%1&apos;s session has %2 left, and its ephemeral znodes stay until then.</source>
@@ -28477,15 +28505,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s connection to its leader, %2, closed.</source>
-        <translation>%1 与它的 leader %2 的连接断开了。</translation>
+        <translation>%1 与 leader %2 的连接断开了。</translation>
     </message>
     <message>
         <source>%1 heard nothing from its leader, %2, for %3 and gave up.</source>
-        <translation>%1 在 %3 内没有收到 leader %2 的任何消息，于是放弃了。</translation>
+        <translation>%1 已有 %3 没收到 leader %2 的消息，于是不再跟随。</translation>
     </message>
     <message>
         <source>%1 stepped down as the leader, because it had lost its quorum (voters: %2 left, %3 needed).</source>
-        <translation>%1 因为失去过半支持而退位（投票者：剩 %2 个，需要 %3 个）。</translation>
+        <translation>%1 失去过半支持而退位（投票者只剩 %2 个，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 is an observer: it does not vote, sends no ACKs, and cannot be elected.</source>
@@ -28493,7 +28521,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is waiting for its disk.</source>
-        <translation>%1 正在等待磁盘。</translation>
+        <translation>%1 正在等待写盘完成。</translation>
     </message>
     <message>
         <source>%1 are not LOOKING, so they cast no new votes yet.</source>
@@ -28505,7 +28533,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 can join only after a quorum has told it that %2 is the leader.</source>
-        <translation>%1 要先从过半服务器得知 %2 是 leader，才能加入。</translation>
+        <translation>%1 要先从过半服务器得知 %2 是 leader，才能开始跟随。</translation>
     </message>
     <message>
         <source>%1 is counting votes for %2: %3 so far, %4 needed.</source>
@@ -28525,11 +28553,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 won the election, but a quorum must first store its history: %2 so far, %3 needed.</source>
-        <translation>%1 赢得了选举，但必须先有过半服务器存下它的历史：已有 %2 个，需要 %3 个。</translation>
+        <translation>%1 赢得了选举，但必须先与过半服务器完成同步：已有 %2 台，需要 %3 台。</translation>
     </message>
     <message>
         <source>%1 has chosen %2, but may serve clients only after it has that leader&apos;s history and gets UPTODATE.</source>
-        <translation>%1 已选定 %2，但要先拿到这个 leader 的历史并收到 UPTODATE，才能为客户端服务。</translation>
+        <translation>%1 已选定 %2，但要先完成同步并收到 UPTODATE，才能对外服务。</translation>
     </message>
     <message>
         <source>%1 is not LEADING.</source>
@@ -28537,27 +28565,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Of the servers that took part in the election, %1 had the highest epoch: %3 against %2&apos;s %4.</source>
-        <translation>在参加选举的服务器中，%1 的 epoch 最大：它的是 %3，而 %2 的是 %4。</translation>
+        <translation>参加选举的服务器中，%1 的 epoch 最大，是 %3；%2 的只有 %4。</translation>
     </message>
     <message>
         <source>Of the servers that took part in the election, %1 had the newest history: zxid %3 against %2&apos;s %4.</source>
-        <translation>在参加选举的服务器中，%1 的历史最新：它的 zxid 是 %3，而 %2 的是 %4。</translation>
+        <translation>参加选举的服务器中，%1 的数据最新，zxid 是 %3；%2 只到 %4。</translation>
     </message>
     <message>
         <source>In the election, %1 ranked above %2 because its epoch was higher: %3 against %4.</source>
-        <translation>选举时，%1 排在 %2 之前，因为它的 epoch 更大：%3 对 %4。</translation>
+        <translation>选举时，%1 的 epoch（%3）比 %2 的（%4）大，所以 %1 胜出。</translation>
     </message>
     <message>
         <source>In the election, %1 ranked above %2 because its zxid was newer: %3 against %4.</source>
-        <translation>选举时，%1 排在 %2 之前，因为它的 zxid 较新：%3 对 %4。</translation>
+        <translation>选举时，%1 的 zxid（%3）比 %2 的（%4）大，所以 %1 胜出。</translation>
     </message>
     <message>
         <source>In the election, %1 and %2 had the same epoch and zxid (%3), so the larger id ranked higher.</source>
-        <translation>选举时，%1 和 %2 的 epoch 与 zxid（%3）都相同，所以 myid 较大的排在前面。</translation>
+        <translation>选举时，%1 和 %2 的 epoch 相同，zxid 也都是 %3，所以 myid 大的胜出。</translation>
     </message>
     <message>
         <source>A quorum was already following %2, so %1 joined without a new election.</source>
-        <translation>当时已有过半服务器在跟随 %2，所以 %1 直接加入，没有重新选举。</translation>
+        <translation>当时已有过半服务器跟随 %2，所以 %1 也直接跟随，没有重新选举。</translation>
     </message>
     <message>
         <source>Every voter starts a round by voting for itself, and %1 had seen no better vote.</source>
@@ -28581,51 +28609,51 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 already had %2&apos;s last write, %3, so the DIFF was empty.</source>
-        <translation>%1 已经有 %2 的最后一次写入 %3，所以 DIFF 是空的。</translation>
+        <translation>%2 的最后一个事务是 %3，%1 已经有了，所以 DIFF 是空的。</translation>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which %2 had too, so only the writes after it were needed, up to %4.</source>
-        <translation>%1 当时的最后一次写入是 %3，%2 也有它，所以只需发送其后直到 %4 的写入。</translation>
+        <translation>%1 的日志当时到 %3，%2 的日志接得上，所以只需补发到 %4。</translation>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which is not in %2&apos;s history, so %1 had to go back to %4.</source>
-        <translation>%1 当时的最后一次写入是 %3，它不在 %2 的历史中，所以 %1 必须退回到 %4。</translation>
+        <translation>%1 的日志当时到 %3，而 %2 没有这个事务，所以 %1 必须回退到 %4。</translation>
     </message>
     <message>
         <source>%1&apos;s last write, %3, is not in %2&apos;s history, and TRUNC is not used when the leader&apos;s next write (%4) is in another epoch.</source>
-        <translation>%1 的最后一次写入 %3 不在 %2 的历史中，而 leader 的下一次写入（%4）属于另一个 epoch，这种情况不使用 TRUNC。</translation>
+        <translation>%1 的日志到 %3，但 %2 没有这个事务；leader 的下一个事务（%4）又属于另一个 epoch，所以不能用 TRUNC。</translation>
     </message>
     <message>
         <source>Write %1 is %2&apos;s %3 request for %4.</source>
-        <translation>写入 %1 是 %2 对 %4 的 %3 请求。</translation>
+        <translation>事务 %1 来自 %2 的请求 %3 %4。</translation>
     </message>
     <message>
         <source>Write %1 opens %2&apos;s session.</source>
-        <translation>写入 %1 建立 %2 的会话。</translation>
+        <translation>事务 %1 用于创建 %2 的会话。</translation>
     </message>
     <message>
         <source>Write %1 ends %2&apos;s session, and deletes any ephemeral znodes that it owned.</source>
-        <translation>写入 %1 结束 %2 的会话，并删除该会话拥有的临时节点。</translation>
+        <translation>事务 %1 用于关闭 %2 的会话，并删除该会话的临时节点。</translation>
     </message>
     <message>
         <source>Write %1 records that a request from %2 failed (%3), so it changes nothing.</source>
-        <translation>写入 %1 记录 %2 的一个请求失败了（%3），所以它不改变任何内容。</translation>
+        <translation>事务 %1 只记录 %2 的请求失败（%3），不改变任何数据。</translation>
     </message>
     <message>
         <source>Write %2 was committed once %1 had acknowledged it: %3 of %4 voters are a quorum.</source>
-        <translation>%1 确认之后，写入 %2 就提交了：%4 个投票者中有 %3 个确认，ACK 已够。</translation>
+        <translation>事务 %2 收到 %1 的 ACK 后提交：%4 个投票者中有 %3 个确认，ACK 已够。</translation>
     </message>
     <message>
         <source>Write %1 has no ACK yet, not even the leader&apos;s own (needed: %2).</source>
-        <translation>写入 %1 还没有任何 ACK，连 leader 自己的也没有（需要 %2 个）。</translation>
+        <translation>事务 %1 还没有任何 ACK，连 leader 自己的也没有（需要 %2 个）。</translation>
     </message>
     <message>
         <source>%1 are not following %2.</source>
-        <translation>%1 没有在跟随 %2。</translation>
+        <translation>%1 没有跟随 %2。</translation>
     </message>
     <message>
         <source>%1 is not following %2.</source>
-        <translation>%1 没有在跟随 %2。</translation>
+        <translation>%1 没有跟随 %2。</translation>
     </message>
     <message>
         <source>PROPOSAL %2 has not reached %1 yet.</source>
@@ -28641,59 +28669,59 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 had a quorum without %2, and a leader never waits for the rest.</source>
-        <translation>即使不算 %2，写入 %1 的 ACK 也已够，而 leader 从不等待其余的服务器。</translation>
+        <translation>即使不算 %2，事务 %1 的 ACK 也够了，leader 不会再等其余的服务器。</translation>
     </message>
     <message>
         <source>%2 never committed write %1.</source>
-        <translation>%2 从未提交写入 %1。</translation>
+        <translation>%2 从未提交事务 %1。</translation>
     </message>
     <message>
         <source>%1 have it on disk.</source>
-        <translation>%1 的磁盘上有这次写入。</translation>
+        <translation>%1 的磁盘上有这个事务。</translation>
     </message>
     <message>
         <source>%1 has it on disk.</source>
-        <translation>%1 的磁盘上有这次写入。</translation>
+        <translation>%1 的磁盘上有这个事务。</translation>
     </message>
     <message>
         <source>No server has write %1 on disk.</source>
-        <translation>没有任何服务器的磁盘上有写入 %1。</translation>
+        <translation>没有任何服务器的磁盘上有事务 %1。</translation>
     </message>
     <message>
         <source>%1 keep it until they next synchronize with a leader.</source>
-        <translation>%1 会保留这次写入，直到下次与 leader 同步。</translation>
+        <translation>%1 会保留这个事务，直到下次与 leader 同步。</translation>
     </message>
     <message>
         <source>%1 keeps it until it next synchronizes with a leader.</source>
-        <translation>%1 会保留这次写入，直到下次与 leader 同步。</translation>
+        <translation>%1 会保留这个事务，直到下次与 leader 同步。</translation>
     </message>
     <message>
         <source>%1 is not serving under a leader, so it gets no new writes.</source>
-        <translation>%1 目前没有跟随 leader 提供服务，所以收不到新的写入。</translation>
+        <translation>%1 目前没有正常跟随 leader，所以收不到新的事务。</translation>
     </message>
     <message>
         <source>%1 has not joined the new leader, %2.</source>
-        <translation>%1 还没有加入新 leader %2。</translation>
+        <translation>%1 还没有跟随新 leader %2。</translation>
     </message>
     <message>
         <source>%1 knows that write %2 is committed, but is still working through its queue.</source>
-        <translation>%1 已知道写入 %2 提交了，但还在处理自己的队列。</translation>
+        <translation>%1 知道事务 %2 已提交，但队列里还有请求没处理完。</translation>
     </message>
     <message>
         <source>No write has changed the data of %1, which ZooKeeper creates itself.</source>
-        <translation>%1 由 ZooKeeper 自己创建，它的数据从未被任何写入改变过。</translation>
+        <translation>%1 由 ZooKeeper 自己创建，数据从未被修改过。</translation>
     </message>
     <message>
         <source>Write %3 is the last change to %2 that %1 has applied.</source>
-        <translation>在 %1 已应用的写入中，最后修改 %2 的是 %3。</translation>
+        <translation>在 %1 上，最后一次修改 %2 的是事务 %3。</translation>
     </message>
     <message>
         <source>%1 loaded write %2 from its own log, but that write is not committed.</source>
-        <translation>%1 从自己的日志中加载了写入 %2，但这次写入没有提交。</translation>
+        <translation>%1 从本地日志加载了事务 %2，但这个事务没有提交。</translation>
     </message>
     <message>
         <source>%1&apos;s tree lacks write %3, which changed %2.</source>
-        <translation>写入 %3 修改了 %2，但 %1 的树里没有这次写入。</translation>
+        <translation>事务 %3 修改了 %2，但 %1 还没有应用。</translation>
     </message>
     <message>
         <source>%1 is persistent, so it stays until a client deletes it.</source>
@@ -28709,19 +28737,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 deleted %1.</source>
-        <translation>写入 %2 删除了 %1。</translation>
+        <translation>事务 %2 删除了 %1。</translation>
     </message>
     <message>
         <source>No committed write has created %1.</source>
-        <translation>没有任何已提交的写入创建过 %1。</translation>
+        <translation>没有哪个已提交的事务创建过 %1。</translation>
     </message>
     <message>
         <source>%1&apos;s request to create it ended with %2.</source>
-        <translation>%1 曾请求创建它，但得到了 %2。</translation>
+        <translation>%1 曾请求创建这个节点，但返回了 %2。</translation>
     </message>
     <message>
         <source>Write %3 fired %1&apos;s watch on %2 (%4).</source>
-        <translation>写入 %3 触发了 %1 对 %2 的监听（%4）。</translation>
+        <translation>事务 %3 触发了 %1 对 %2 的监听（%4）。</translation>
     </message>
     <message>
         <source>The notification carries no data, and %1 must set the watch again to hear of the next change.</source>
@@ -28733,11 +28761,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Before %1 read %2 again, write %3 had removed that value.</source>
-        <translation>在 %1 重新读取 %2 之前，写入 %3 已经去掉了那个值。</translation>
+        <translation>%1 还没来得及重新读取 %2，那个值就被事务 %3 改掉了。</translation>
     </message>
     <message>
         <source>%1 had not set it again when write %3 changed %2.</source>
-        <translation>写入 %3 修改 %2 时，%1 还没有重新设置监听。</translation>
+        <translation>事务 %3 修改 %2 时，%1 还没有重新设置监听。</translation>
     </message>
     <message>
         <source>%1 has no watch on %2, and ZooKeeper notifies only clients that have one.</source>
@@ -28753,7 +28781,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No such change has happened on %1 since the watch was set there.</source>
-        <translation>自从在 %1 上设置这个监听以来，那里还没有发生过这样的变化。</translation>
+        <translation>在 %1 上设置这个监听之后，还没有发生过这类变化。</translation>
     </message>
     <message>
         <source>%2 has sent the notification, but %1 has not received it yet.</source>
@@ -28765,27 +28793,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A client may use any server: each one replies to reads itself, and passes writes to the leader.</source>
-        <translation>客户端可以使用任意一台服务器：每台都自己应答读请求，并把写请求交给 leader。</translation>
+        <translation>客户端可以连任意一台服务器：读请求在本地处理，写请求转发给 leader。</translation>
     </message>
     <message>
         <source>%2 was next in %1&apos;s shuffled list of servers.</source>
-        <translation>在 %1 随机排序的服务器列表中，下一台正是 %2。</translation>
+        <translation>%1 的服务器列表是随机打乱的，下一台正好是 %2。</translation>
     </message>
     <message>
         <source>%1 took its session to %2, because a session belongs to the whole ensemble.</source>
-        <translation>%1 把会话带到了 %2，因为会话属于整个集群。</translation>
+        <translation>%1 改连 %2 后会话不变，因为会话属于整个集群。</translation>
     </message>
     <message>
         <source>A client leaves its server only when the connection closes or stays silent for too long.</source>
-        <translation>只有连接断开或长时间没有消息时，客户端才会离开它的服务器。</translation>
+        <translation>只有连接断开或长时间收不到消息，客户端才会换服务器。</translation>
     </message>
     <message>
         <source>%1 heard nothing from %2 for %3, so it dropped the connection.</source>
-        <translation>%1 在 %3 内没有收到 %2 的任何消息，于是断开了连接。</translation>
+        <translation>%1 已有 %3 没收到 %2 的消息，于是断开了连接。</translation>
     </message>
     <message>
         <source>%2 closed %1&apos;s connection, because a server without a working leader serves no clients.</source>
-        <translation>%2 关闭了 %1 的连接，因为没有正常 leader 的服务器不为客户端服务。</translation>
+        <translation>%2 关闭了 %1 的连接：没有可用的 leader 时，服务器不对外服务。</translation>
     </message>
     <message>
         <source>%1&apos;s connection to %2 closed.</source>
@@ -28805,11 +28833,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each request or ping from %1 restarts its session timeout of %2.</source>
-        <translation>%1 的每个请求或 ping 都会让它的会话超时（%2）重新计时。</translation>
+        <translation>%1 每发一次请求或 ping，会话超时（%2）就重新计时。</translation>
     </message>
     <message>
         <source>%1 gave every session a full timeout again when it became the leader.</source>
-        <translation>%1 成为 leader 时，让每个会话的超时都重新计时。</translation>
+        <translation>%1 成为 leader 时，所有会话的超时都重新计时。</translation>
     </message>
     <message>
         <source>%2 has decided to end %1&apos;s session, but that is a write too, and it is not committed yet.</source>
@@ -28837,27 +28865,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 does not tell the client whether its request took effect.</source>
-        <translation>客户端无法从 %1 得知请求是否已生效。</translation>
+        <translation>仅凭 %1，客户端无法判断请求是否已生效。</translation>
     </message>
     <message>
         <source>%1 replied after it had applied write %2 itself.</source>
-        <translation>%1 在自己应用写入 %2 之后才应答。</translation>
+        <translation>%1 在本地应用了事务 %2 之后才应答。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, without asking any other server.</source>
-        <translation>%1 直接用自己的树应答，没有询问其他服务器。</translation>
+        <translation>%1 直接读本地数据，没有询问其他服务器。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked the committed write %2.</source>
-        <translation>%1 用自己的数据树应答，而树中当时缺少已提交的写入 %2。</translation>
+        <translation>%1 直接读本地数据，而当时还没有应用已提交的事务 %2。</translation>
     </message>
     <message>
         <source>Write %2 has changed %1 since then.</source>
-        <translation>此后，写入 %2 又修改了 %1。</translation>
+        <translation>此后，事务 %2 又修改了 %1。</translation>
     </message>
     <message>
         <source>%1&apos;s znode has the lowest sequence number under %2, which is %3.</source>
-        <translation>%1 的 znode 在 %2 下编号最小，是 %3。</translation>
+        <translation>在 %2 下，%1 的节点编号最小，是 %3。</translation>
     </message>
     <message>
         <source>%1&apos;s sequence number is %2, but %3 has a lower one, %4.</source>
@@ -28865,7 +28893,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has not given up its place at %2.</source>
-        <translation>%1 还没有让出它在 %2 的位置。</translation>
+        <translation>%1 仍在 %2 的队列里，没有退出。</translation>
     </message>
     <message>
         <source>No znode is in %1&apos;s way at %2, but %1 has not found that out yet.</source>
@@ -28893,15 +28921,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 leads %2, so this link carries the writes and the pings between them.</source>
-        <translation>%1 是 %2 的 leader，所以这条链路传输两者之间的写入和 ping。</translation>
+        <translation>%1 是 %2 的 leader，两者之间的事务和 ping 都走这条链路。</translation>
     </message>
     <message>
         <source>%1 has chosen %2 as its leader, and expects to hear from it over this link.</source>
-        <translation>%1 已选定 %2 为 leader，等着通过这条链路收到它的消息。</translation>
+        <translation>%1 已选定 %2 为 leader，正通过这条链路等对方的消息。</translation>
     </message>
     <message>
         <source>Neither %1 nor %2 follows the other, so ZooKeeper needs this link only for elections and for joining a leader.</source>
-        <translation>%1 和 %2 互不跟随，所以 ZooKeeper 只在选举和加入 leader 时才需要这条链路。</translation>
+        <translation>%1 和 %2 互不跟随，所以这条链路只在选举和连接新 leader 时才用得上。</translation>
     </message>
     <message>
         <source>A cut gives neither side an error: packets wait, and TCP keeps retrying.</source>
@@ -28909,7 +28937,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server that joins a leader first reports the newest epoch that it has accepted.</source>
-        <translation>加入 leader 的服务器首先报告自己接受过的最新 epoch。</translation>
+        <translation>服务器连上 leader 后，先报告自己接受过的最新 epoch。</translation>
     </message>
     <message>
         <source>The leader announces its epoch, so that the learner refuses older leaders from now on.</source>
@@ -28917,19 +28945,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>NEWLEADER marks the end of the leader&apos;s history, which the learner must store before it acknowledges.</source>
-        <translation>NEWLEADER 标志着 leader 历史的末尾，learner 必须先存下这些历史再确认。</translation>
+        <translation>NEWLEADER 表示同步数据已发完，learner 必须先落盘再确认。</translation>
     </message>
     <message>
         <source>A quorum has the leader&apos;s history, so UPTODATE lets this learner serve clients.</source>
-        <translation>过半服务器已有 leader 的历史，所以 UPTODATE 允许这个 learner 为客户端服务。</translation>
+        <translation>过半服务器已完成同步，leader 用 UPTODATE 通知这个 learner 可以对外服务了。</translation>
     </message>
     <message>
         <source>The leader sends each write to every follower, because a quorum must log it before it counts.</source>
-        <translation>leader 把每次写入都发给所有 follower，因为要有过半服务器把它记入日志，它才算数。</translation>
+        <translation>leader 把每个事务发给所有 follower，因为过半服务器写入日志后才能提交。</translation>
     </message>
     <message>
         <source>A follower acknowledges a proposal once it is on disk.</source>
-        <translation>提议写入磁盘后，follower 就确认它。</translation>
+        <translation>follower 把提议写入磁盘后才返回 ACK。</translation>
     </message>
     <message>
         <source>The write is committed, so the leader tells its learners to apply it.</source>
@@ -28937,7 +28965,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader pings each learner twice per tick, and the reply lists the sessions that were active there.</source>
-        <translation>leader 每个 tick 向每个 learner 发两次 ping，应答中列出在那里活动过的会话。</translation>
+        <translation>leader 每个 tick 向各 learner 发两次 ping，learner 在应答中列出自己这里活跃的会话。</translation>
     </message>
     <message>
         <source>Only the leader knows whether a session is still alive, so a learner asks when a client reconnects.</source>
@@ -28945,11 +28973,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This reply to a sync follows all earlier COMMITs in the same queue.</source>
-        <translation>这条 sync 应答在同一个队列中排在之前所有的 COMMIT 之后。</translation>
+        <translation>sync 的应答与 COMMIT 走同一个队列，排在此前所有的 COMMIT 之后。</translation>
     </message>
     <message>
         <source>The connection was closed or refused at the sender&apos;s end, and TCP reports that to the other end.</source>
-        <translation>连接在发送方被关闭或拒绝，TCP 把这一点告知另一端。</translation>
+        <translation>发送方关闭或拒绝了连接，TCP 会通知另一端。</translation>
     </message>
     <message>
         <source>The client asks to open or resume a session, and the server replies with its id and timeout, or says that it has expired.</source>
@@ -28997,7 +29025,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why isn&apos;t %1 serving clients?</source>
-        <translation>为什么 %1 没有为客户端服务？</translation>
+        <translation>为什么 %1 不对外服务？</translation>
     </message>
     <message>
         <source>Why is %1 down?</source>
@@ -29013,7 +29041,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why is there no working leader?</source>
-        <translation>为什么没有正常工作的 leader？</translation>
+        <translation>为什么没有可用的 leader？</translation>
     </message>
     <message>
         <source>Why did %1 vote for %2?</source>
@@ -29029,27 +29057,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why did %1 get a %2 from %3?</source>
-        <translation>为什么 %1 从 %3 收到的是 %2？</translation>
+        <translation>为什么 %3 发给 %1 的是 %2？</translation>
     </message>
     <message>
         <source>Why is write %1 committed?</source>
-        <translation>为什么写入 %1 已提交？</translation>
+        <translation>为什么事务 %1 已提交？</translation>
     </message>
     <message>
         <source>Why isn&apos;t write %1 committed?</source>
-        <translation>为什么写入 %1 没有提交？</translation>
+        <translation>为什么事务 %1 没有提交？</translation>
     </message>
     <message>
         <source>Why was write %1 lost?</source>
-        <translation>为什么写入 %1 丢失了？</translation>
+        <translation>为什么事务 %1 丢失了？</translation>
     </message>
     <message>
         <source>Why was no ACK from %1 counted for write %2?</source>
-        <translation>为什么写入 %2 没有计入 %1 的 ACK？</translation>
+        <translation>为什么事务 %2 没有计入 %1 的 ACK？</translation>
     </message>
     <message>
         <source>Why does %1&apos;s tree lack write %2?</source>
-        <translation>为什么 %1 的树里没有写入 %2 的结果？</translation>
+        <translation>为什么 %1 还没有应用事务 %2？</translation>
     </message>
     <message>
         <source>Why does %2 look like this on %1?</source>
@@ -29081,7 +29109,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why isn&apos;t %1 connected?</source>
-        <translation>为什么 %1 没有连接上？</translation>
+        <translation>为什么 %1 没连上？</translation>
     </message>
     <message>
         <source>Why doesn&apos;t %1 move to another server?</source>
@@ -29101,7 +29129,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why did %1 get %2?</source>
-        <translation>为什么 %1 得到了 %2？</translation>
+        <translation>为什么 %1 收到了 %2？</translation>
     </message>
     <message>
         <source>Why did %1&apos;s %2 request succeed?</source>
@@ -29109,7 +29137,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why did %1 get this reply about %2?</source>
-        <translation>为什么 %1 得到了关于 %2 的这个应答？</translation>
+        <translation>为什么 %1 访问 %2 得到这个结果？</translation>
     </message>
     <message>
         <source>Why did %1 read an old value of %2?</source>
@@ -29117,11 +29145,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why is it %1&apos;s turn at %2?</source>
-        <translation>为什么 %2 的队伍轮到了 %1？</translation>
+        <translation>为什么 %2 轮到了 %1？</translation>
     </message>
     <message>
         <source>Why isn&apos;t it %1&apos;s turn at %2?</source>
-        <translation>为什么 %2 的队伍还没轮到 %1？</translation>
+        <translation>为什么 %2 还没轮到 %1？</translation>
     </message>
     <message>
         <source>Why does %1 still think that it holds %2?</source>
@@ -29129,7 +29157,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>How did %1 get to this point at %2?</source>
-        <translation>%1 在 %2 是怎么走到这一步的？</translation>
+        <translation>%1 在 %2 的状态是怎么来的？</translation>
     </message>
     <message>
         <source>Why did %1 get this result from %2?</source>
@@ -29169,7 +29197,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, %2 starts looking for a leader.</source>
-        <translation>%1 后，%2 开始寻找 leader。</translation>
+        <translation>%1 后，%2 发起选举。</translation>
     </message>
     <message>
         <source>In %1, %2 chooses %3 as the leader.</source>
@@ -29181,23 +29209,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, write %2 is committed.</source>
-        <translation>%1 后，写入 %2 提交。</translation>
+        <translation>%1 后，事务 %2 提交。</translation>
     </message>
     <message>
         <source>In %1, %3 becomes the leader and commits write %2.</source>
-        <translation>%1 后，%3 成为 leader 并提交写入 %2。</translation>
+        <translation>%1 后，%3 成为 leader 并提交事务 %2。</translation>
     </message>
     <message>
         <source>In %1, %3 becomes the leader, and write %2 is lost.</source>
-        <translation>%1 后，%3 成为 leader，写入 %2 丢失。</translation>
+        <translation>%1 后，%3 成为 leader，事务 %2 丢失。</translation>
     </message>
     <message>
         <source>In %1, %2 has write %3.</source>
-        <translation>%1 后，%2 得到写入 %3。</translation>
+        <translation>%1 后，%2 同步到事务 %3。</translation>
     </message>
     <message>
         <source>In %1, %2 gets %3.</source>
-        <translation>%1 后，%2 得到 %3。</translation>
+        <translation>%1 后，%2 收到 %3。</translation>
     </message>
     <message>
         <source>In %1, %2&apos;s request succeeds.</source>
@@ -29205,7 +29233,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, %2 gets a reply that includes write %3.</source>
-        <translation>%1 后，%2 得到包含写入 %3 的应答。</translation>
+        <translation>%1 后，%2 读到事务 %3 的结果。</translation>
     </message>
     <message>
         <source>In %1, %2 loses its connection to %3.</source>
@@ -29225,7 +29253,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, it is %2&apos;s turn at %3.</source>
-        <translation>%1 后，%3 的队伍轮到 %2。</translation>
+        <translation>%1 后，%3 轮到 %2。</translation>
     </message>
     <message>
         <source>In %1, %2 is deleted.</source>
@@ -29237,7 +29265,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, it reaches %2.</source>
-        <translation>%1 后，它到达 %2。</translation>
+        <translation>%1 后，这条消息到达 %2。</translation>
     </message>
     <message>
         <source>%2 remains the leader.</source>
@@ -29245,43 +29273,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 keeps its connection and its session.</source>
-        <translation>%2 保持连接和会话。</translation>
+        <translation>%2 的连接和会话都保持不变。</translation>
     </message>
     <message>
         <source>No server changes its role in the next %1.</source>
-        <translation>接下来 %1 内，没有服务器改变角色。</translation>
+        <translation>再等 %1，各服务器的角色也不会变。</translation>
     </message>
     <message>
         <source>Write %2 is not committed in the next %1.</source>
-        <translation>接下来 %1 内，写入 %2 不会提交。</translation>
+        <translation>再等 %1，事务 %2 也不会提交。</translation>
     </message>
     <message>
         <source>%2 does not get write %3 in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会得到写入 %3。</translation>
+        <translation>再等 %1，%2 也收不到事务 %3。</translation>
     </message>
     <message>
         <source>%2 gets no reply in the next %1.</source>
-        <translation>接下来 %1 内，%2 收不到应答。</translation>
+        <translation>再等 %1，%2 也收不到应答。</translation>
     </message>
     <message>
         <source>%2 does not find out in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会察觉。</translation>
+        <translation>再等 %1，%2 也不会察觉。</translation>
     </message>
     <message>
         <source>It is not %2&apos;s turn at %3 in the next %1.</source>
-        <translation>接下来 %1 内，%3 的队伍不会轮到 %2。</translation>
+        <translation>再等 %1，%3 也轮不到 %2。</translation>
     </message>
     <message>
         <source>%2 is not deleted in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会被删除。</translation>
+        <translation>再等 %1，%2 也不会被删除。</translation>
     </message>
     <message>
         <source>%2 is not notified about %3 in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会收到关于 %3 的通知。</translation>
+        <translation>再等 %1，%2 也收不到 %3 的通知。</translation>
     </message>
     <message>
         <source>It does not reach %2 in the next %1.</source>
-        <translation>接下来 %1 内，它不会到达 %2。</translation>
+        <translation>再等 %1，这条消息也到不了 %2。</translation>
     </message>
     <message>
         <source>Heal now</source>
@@ -29333,7 +29361,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writing an epoch or a snapshot takes %2 on %1.</source>
-        <translation>在 %1 上写入 epoch 或快照需要 %2。</translation>
+        <translation>%1 每次把 epoch 或快照写盘要 %2。</translation>
     </message>
     <message>
         <source>%1 lost the data on its disk.</source>
@@ -29341,15 +29369,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has had to start over at least %2 times without getting to serve clients.</source>
-        <translation>%1 已至少从头再来 %2 次，始终没能为客户端服务。</translation>
+        <translation>%1 已至少重试 %2 次，始终没能对外服务。</translation>
     </message>
     <message>
         <source>%1 can join only when messages pass both ways between it and the leader, %2.</source>
-        <translation>只有 %1 与 leader %2 之间能双向通信，它才能加入。</translation>
+        <translation>%1 与 leader %2 之间双向都通，%1 才能开始跟随。</translation>
     </message>
     <message>
         <source>%1 was told to connect to %2.</source>
-        <translation>%1 是按指令连接到 %2 的。</translation>
+        <translation>%2 是手动为 %1 指定的服务器。</translation>
     </message>
     <message>
         <source>%2 has no leader, so it serves %1 read-only: reads may be out of date, and writes fail.</source>
@@ -29389,19 +29417,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even after %1, there is no working leader.</source>
-        <translation>即使过了 %1，也没有正常工作的 leader。</translation>
+        <translation>再等 %1，也选不出可用的 leader。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not a working leader.</source>
-        <translation>即使过了 %1，%2 也不是正常工作的 leader。</translation>
+        <translation>再等 %1，%2 也无法作为 leader 对外服务。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not connected to a server with a working leader.</source>
-        <translation>即使过了 %1，%2 也没有连接到有正常 leader 的服务器。</translation>
+        <translation>再等 %1，%2 也连不上能正常服务的服务器。</translation>
     </message>
     <message>
         <source>Even after %1, %2 has not resumed this session under a working leader.</source>
-        <translation>即使过了 %1，%2 也没能在有正常 leader 的服务器上恢复这个会话。</translation>
+        <translation>再等 %1，%2 也无法恢复这个会话。</translation>
     </message>
     <message>
         <source>Speed up disks</source>
@@ -29413,7 +29441,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Fix, sync, read</source>
-        <translation>修复、sync、读取</translation>
+        <translation>修复后 sync 再读</translation>
     </message>
     <message>
         <source>%1 is counting votes for itself: %3 so far, %4 needed.</source>
@@ -29425,7 +29453,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, the working leader ends %2&apos;s session too.</source>
-        <translation>%1 后，正常工作的 leader 也结束 %2 的会话。</translation>
+        <translation>%1 后，现任 leader 也会结束 %2 的会话。</translation>
     </message>
     <message>
         <source>%1 has not seen its connection to %2 close yet.</source>
@@ -29441,15 +29469,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s session expires only after %2 without any contact.</source>
-        <translation>要连续 %2 没有任何联系，%1 的会话才会过期。</translation>
+        <translation>%1 要连续失联 %2，会话才会过期。</translation>
     </message>
     <message>
         <source>This is %1&apos;s %2 request for %3.</source>
-        <translation>这是 %1 对 %3 的 %2 请求。</translation>
+        <translation>这是 %1 的请求 %2 %3。</translation>
     </message>
     <message>
         <source>This is the reply to %1&apos;s %2 request for %3.</source>
-        <translation>这是对 %1 的 %2 请求（%3）的应答。</translation>
+        <translation>这是 %1 的请求 %2 %3 的应答。</translation>
     </message>
     <message>
         <source>%2 serves clients, with no change of its role.</source>
@@ -29457,7 +29485,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>One epoch had two leaders at the same time.</source>
-        <translation>两台服务器曾同时领导同一个 epoch。</translation>
+        <translation>同一个 epoch 曾同时有两个 leader。</translation>
     </message>
     <message>
         <source>One epoch had two leaders.</source>
@@ -29465,7 +29493,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two servers&apos; histories diverged.</source>
-        <translation>两台服务器的历史出现了分歧。</translation>
+        <translation>两台服务器的日志出现了分歧。</translation>
     </message>
     <message>
         <source>A server applied a write that no leader proposed.</source>
@@ -29477,7 +29505,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two servers disagreed about what came before a write.</source>
-        <translation>两台服务器在同一次写入之前的历史不一致。</translation>
+        <translation>同一个事务之前的日志，两台服务器不一致。</translation>
     </message>
     <message>
         <source>A server skipped a write or applied two out of order.</source>
@@ -29493,7 +29521,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A follower&apos;s history differed from its leader&apos;s.</source>
-        <translation>一个 follower 的历史与它的 leader 出现了分歧。</translation>
+        <translation>有 follower 的日志与 leader 不一致。</translation>
     </message>
     <message>
         <source>A new leader did not pick up where the old one left off.</source>
@@ -29561,7 +29589,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 counted a vote from an earlier round.</source>
-        <translation>%1 把较旧轮次的选票也算进去了。</translation>
+        <translation>%1 把旧轮次的选票也算进去了。</translation>
     </message>
     <message>
         <source>%1 forgot which epoch it promised.</source>
@@ -29745,7 +29773,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has a write that the leader, %2, does not have.</source>
-        <translation>%1 上有一次写入，leader %2 却没有。</translation>
+        <translation>%1 上有一个事务，leader %2 却没有。</translation>
     </message>
     <message>
         <source>%2 is rejecting %1 because %1 has seen newer data.</source>
@@ -29789,7 +29817,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is receiving a full snapshot from %2.</source>
-        <translation>%1 正在接收 %2 的完整快照。</translation>
+        <translation>%1 正在接收 %2 发来的完整快照。</translation>
     </message>
     <message>
         <source>%1 is catching up on the writes it missed.</source>
@@ -29797,11 +29825,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot join: its link to the leader, %2, is cut.</source>
-        <translation>%1 无法加入：它到 leader %2 的链路断了。</translation>
+        <translation>%1 无法跟随 leader %2：链路断了。</translation>
     </message>
     <message>
         <source>%1 cannot join: it cannot reach enough servers.</source>
-        <translation>%1 无法加入：它能连上的服务器太少。</translation>
+        <translation>%1 无法加入集群：连得上的服务器太少。</translation>
     </message>
     <message>
         <source>%1 are cut off from %2 and have not noticed.</source>
@@ -29869,7 +29897,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is cut off from its server, %2, and has not noticed.</source>
-        <translation>%1 与它的服务器 %2 断开了，自己还没察觉。</translation>
+        <translation>%1 与服务器 %2 断开了，自己还没察觉。</translation>
     </message>
     <message>
         <source>Every packet to or from %1 is delayed by %2 ms.</source>
@@ -29949,35 +29977,35 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 ranked above %2 only by its larger id, because the rule that compares histories is disabled.</source>
-        <translation>比较历史的规则已关闭，所以 %1 仅凭更大的 myid 就排在了 %2 前面。</translation>
+        <translation>“比较数据新旧”的规则已关闭，所以 %1 仅凭更大的 myid 就胜过了 %2。</translation>
     </message>
     <message>
         <source>%1 got %4, because the parent of %2 did not exist.</source>
-        <translation>%1 得到了 %4，因为 %2 的父节点不存在。</translation>
+        <translation>%1 收到 %4，因为 %2 的父节点不存在。</translation>
     </message>
     <message>
         <source>%1 got %4, because %2 did not exist on %3.</source>
-        <translation>%1 得到了 %4，因为 %3 上没有 %2。</translation>
+        <translation>%1 收到 %4，因为 %3 上没有 %2。</translation>
     </message>
     <message>
         <source>%1 got %4, because %2 already existed.</source>
-        <translation>%1 得到了 %4，因为 %2 已经存在。</translation>
+        <translation>%1 收到 %4，因为 %2 已经存在。</translation>
     </message>
     <message>
         <source>%1 got %4, because %2 still had children.</source>
-        <translation>%1 得到了 %4，因为 %2 还有子节点。</translation>
+        <translation>%1 收到 %4，因为 %2 还有子节点。</translation>
     </message>
     <message>
         <source>%1 got %4, because the parent of %2 is ephemeral.</source>
-        <translation>%1 得到了 %4，因为 %2 的父节点是临时节点。</translation>
+        <translation>%1 收到 %4，因为 %2 的父节点是临时节点。</translation>
     </message>
     <message>
         <source>%1 got %4, because %2 did not have the expected version.</source>
-        <translation>%1 得到了 %4，因为 %2 的版本与预期不符。</translation>
+        <translation>%1 收到 %4，因为 %2 的版本号与预期不符。</translation>
     </message>
     <message>
         <source>%1 is stuck, because it cannot reach %2.</source>
-        <translation>%1 卡住了，因为它连不上 %2。</translation>
+        <translation>%1 连不上 %2，所以卡住了。</translation>
     </message>
     <message>
         <source>%1 is still there.</source>
@@ -29997,7 +30025,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 exists now.</source>
-        <translation>%1 现在存在了。</translation>
+        <translation>现在有了 %1。</translation>
     </message>
     <message>
         <source>%1 has been deleted.</source>
@@ -30005,7 +30033,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is gone, although nobody deleted it.</source>
-        <translation>%1 不见了，尽管没有人删除过它。</translation>
+        <translation>没有人删除 %1，它却不见了。</translation>
     </message>
     <message>
         <source>%1&apos;s session survived: the new leader restarted its timeout, and %1 reconnected.</source>
@@ -30029,23 +30057,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes will take about %1 longer to commit, because every quorum includes a slow disk.</source>
-        <translation>提交一次写入将多花约 %1，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
+        <translation>每次提交将多花约 %1，因为要凑够过半，就少不了慢磁盘。</translation>
     </message>
     <message>
         <source>Writes will take about %1 longer to commit, because every quorum needs a slow link.</source>
-        <translation>提交一次写入将多花约 %1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
+        <translation>每次提交将多花约 %1，因为要凑够过半，就绕不开慢链路。</translation>
     </message>
     <message>
         <source>Writes will commit about %1 sooner.</source>
-        <translation>提交一次写入将快约 %1。</translation>
+        <translation>每次提交的耗时将缩短约 %1。</translation>
     </message>
     <message>
         <source>%1 created %2, because its request reached the leader first.</source>
-        <translation>%1 创建了 %2，因为它的请求先到达 leader。</translation>
+        <translation>%1 的请求先到达 leader，所以 %2 由 %1 创建。</translation>
     </message>
     <message>
         <source>%1&apos;s write to %2 succeeded, because it reached the leader first.</source>
-        <translation>%1 对 %2 的写入成功了，因为它先到达 leader。</translation>
+        <translation>%1 的请求先到达 leader，所以成功写入了 %2。</translation>
     </message>
     <message>
         <source>%1, the old leader, now follows %2.</source>
@@ -30073,19 +30101,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 stays off until you start it.</source>
-        <translation>在你启动 %2 之前，它会一直停机。</translation>
+        <translation>%2 不会自动重启，需要你手动启动。</translation>
     </message>
     <message>
         <source>%1&apos;s clock runs at %2 percent of the normal speed, which changes all of its timeouts.</source>
-        <translation>%1 的时钟以正常速度的百分之 %2 运行，它的所有超时都会随之改变。</translation>
+        <translation>%1 的时钟速度是正常的 %2%，所有超时都随之改变。</translation>
     </message>
     <message>
         <source>A write must wait for a quorum, and even the fastest one takes about %1.</source>
-        <translation>写入必须等待过半服务器确认，而最快的一组也需要约 %1。</translation>
+        <translation>写入要等过半服务器确认，最快也要约 %1。</translation>
     </message>
     <message>
         <source>Commits will be no slower, because the leader waits only for the fastest quorum.</source>
-        <translation>提交不会变慢，因为 leader 只等最快的过半服务器。</translation>
+        <translation>提交不会变慢，因为 leader 收到过半 ACK 就提交。</translation>
     </message>
     <message>
         <source>%1 became the leader and began epoch %2.</source>
@@ -30125,7 +30153,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 became the leader without the write that had opened %1&apos;s session.</source>
-        <translation>%2 成为 leader 时，缺少建立 %1 会话的那次写入。</translation>
+        <translation>新 leader %2 的日志里没有创建 %1 会话的那个事务。</translation>
     </message>
     <message>
         <source>%1 asked for a session timeout of %2, but the server raised it to minSessionTimeout, %3.</source>
@@ -30145,11 +30173,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 expected version %2, but %3&apos;s write %4 had made it %5.</source>
-        <translation>%1 期望的版本是 %2，但 %3 的写入 %4 已经把它变成了 %5。</translation>
+        <translation>%1 期望的版本号是 %2，但 %3 的事务 %4 已把版本号改成了 %5。</translation>
     </message>
     <message>
         <source>%1 expected version %2, but the version was %3.</source>
-        <translation>%1 期望的版本是 %2，但当时实际版本是 %3。</translation>
+        <translation>%1 期望的版本号是 %2，实际却是 %3。</translation>
     </message>
     <message>
         <source>%1 expected configuration version %2, but another one was in force.</source>
@@ -30157,11 +30185,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had created %2 earlier, with write %3.</source>
-        <translation>%1 此前已经通过写入 %3 创建了 %2。</translation>
+        <translation>%1 此前已在事务 %3 中创建了 %2。</translation>
     </message>
     <message>
         <source>No write had created %1 by then.</source>
-        <translation>当时还没有任何写入创建过 %1。</translation>
+        <translation>当时 %1 还没有被创建过。</translation>
     </message>
     <message>
         <source>ZooKeeper does not create missing parents.</source>
@@ -30177,7 +30205,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 needed the %2 permission on %3, and the ACL there did not grant it.</source>
-        <translation>%1 需要 %3 上的 %2 权限，但那里的 ACL 没有授予它。</translation>
+        <translation>%1 需要 %3 的 %2 权限，但该节点的 ACL 没有授予。</translation>
     </message>
     <message>
         <source>The ACL of %1 is “%2”.</source>
@@ -30281,7 +30309,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Ending %1&apos;s session is a write, so it needs a leader with a quorum.</source>
-        <translation>关闭 %1 的会话也需要提交，所以要等到 leader 得到过半支持。</translation>
+        <translation>关闭 %1 的会话也是一个事务，要等集群有了可用的 leader 才能提交。</translation>
     </message>
     <message>
         <source>%1 holds the lock on %2.</source>
@@ -30301,15 +30329,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot reach %2, so they serve no clients.</source>
-        <translation>%1 连不上 %2，不为客户端服务。</translation>
+        <translation>%1 连不上 %2，无法对外服务。</translation>
     </message>
     <message>
         <source>%1 cannot reach %2, so it serves no clients.</source>
-        <translation>%1 连不上 %2，不为客户端服务。</translation>
+        <translation>%1 连不上 %2，无法对外服务。</translation>
     </message>
     <message>
         <source>The link between %1 and %2 is not cut, but TCP will not get the delayed packets through for another %3.</source>
-        <translation>%1 与 %2 之间的链路没有切断，但 TCP 还要过 %3 才能把被耽搁的数据包送达。</translation>
+        <translation>%1 与 %2 之间的链路是通的，但 TCP 要再过 %3 才会送达积压的数据包。</translation>
     </message>
     <message>
         <source>A packet from %1 to %2 was dropped for good, which broke their connection.</source>
@@ -30317,7 +30345,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot tell a crashed leader from a slow one, so it waits another %2 before it gives up.</source>
-        <translation>%1 分不清 leader 是失联还是太慢，所以还要再等 %2 才放弃。</translation>
+        <translation>%1 分不清 leader 是崩溃了还是太慢，所以还要再等 %2 才放弃。</translation>
     </message>
     <message>
         <source>%1 still has its log and epoch on disk (last zxid: %2), but nothing restarts it automatically.</source>
@@ -30325,11 +30353,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 started, so it had to look for a leader.</source>
-        <translation>%1 启动了，所以必须先寻找 leader。</translation>
+        <translation>%1 刚启动，必须先寻找 leader。</translation>
     </message>
     <message>
         <source>%1 restarted, so it had to look for a leader.</source>
-        <translation>%1 重启了，所以必须先寻找 leader。</translation>
+        <translation>%1 刚重启，必须先寻找 leader。</translation>
     </message>
     <message>
         <source>A leader with a quorum stays, even if a larger id joins.</source>
@@ -30337,19 +30365,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Zxid %1 is not a write. It marks the start of epoch %2. A server gets it by leading that epoch or from a snapshot.</source>
-        <translation>zxid %1 不是一次写入，它标记的是 epoch %2 的起点。服务器在这个 epoch 中担任 leader 或收到快照后，就会带上这个 zxid。</translation>
+        <translation>zxid %1 不对应任何事务，只标记 epoch %2 的起点。服务器成为这个 epoch 的 leader 或收到快照后，就会带上这个 zxid。</translation>
     </message>
     <message>
         <source>%1 was at zxid %3, but %2 had writes in memory only from %4 on, and could not fill the gap from its log.</source>
-        <translation>%1 当时的 zxid 是 %3，但 %2 内存中保留的写入从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
+        <translation>%1 当时只到 %3，而 %2 内存中的事务从 %4 才开始，磁盘上的日志也补不上这段缺口。</translation>
     </message>
     <message>
         <source>%1 was at zxid %3, and %2 could not continue from there with a DIFF, so it sent a snapshot.</source>
-        <translation>%1 的 zxid 是 %3，%2 没有能从那里接续的写入，所以发送了整棵数据树。</translation>
+        <translation>%1 的 zxid 是 %3，%2 无法从这里用 DIFF 补齐，所以发送了快照。</translation>
     </message>
     <message>
         <source>A new leader commits everything in its log, even writes the old one never committed.</source>
-        <translation>新 leader 会提交自己日志中的全部内容，即使旧 leader 还没提交。</translation>
+        <translation>新 leader 会提交自己日志里的全部事务，包括旧 leader 没来得及提交的。</translation>
     </message>
     <message>
         <source>%1 had not received COMMIT %2 when %3 took over.</source>
@@ -30357,19 +30385,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 needs %3 ACKs, but has been acknowledged only by %1.</source>
-        <translation>写入 %2 需要 %3 个 ACK，目前只有 %1 的。</translation>
+        <translation>事务 %2 需要 %3 个 ACK，目前只有 %1 确认了。</translation>
     </message>
     <message>
         <source>Write %1 has enough ACKs, but writes commit in order, and %2 is not committed yet.</source>
-        <translation>写入 %1 的 ACK 已够，但写入要按顺序提交，而 %2 还没提交。</translation>
+        <translation>事务 %1 的 ACK 已够，但事务必须按顺序提交，而 %2 还没提交。</translation>
     </message>
     <message>
         <source>%1 must finish an fsync before acknowledging it.</source>
-        <translation>%1 要等 fsync 之后才能确认这次写入，而 fsync 还没完成。</translation>
+        <translation>%1 要等 fsync 完成才能返回 ACK。</translation>
     </message>
     <message>
         <source>%1 has not heard yet that write %2 is committed.</source>
-        <translation>写入 %2 已提交，但 %1 还没有收到 leader 的这条消息。</translation>
+        <translation>事务 %2 已提交，但 %1 还没收到提交的消息。</translation>
     </message>
     <message>
         <source>To watch a znode that does not exist, use exists or addWatch.</source>
@@ -30381,11 +30409,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader cannot tell a crashed client from a slow one, so it waits for %1&apos;s session timeout of %2.</source>
-        <translation>leader 分不清客户端是失联还是太慢，所以要等满 %1 的会话超时 %2。</translation>
+        <translation>leader 分不清客户端是崩溃了还是太慢，所以要等 %1 的会话超时（%2）。</translation>
     </message>
     <message>
         <source>The leader, %2, heard nothing from %1 for the session timeout of %3, so it expired the session.</source>
-        <translation>leader %2 在会话超时 %3 内没有得到 %1 的任何消息，于是让会话过期。</translation>
+        <translation>leader %2 在会话超时时间（%3）内没收到 %1 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>So far, %1&apos;s session and any ephemeral znodes remain.</source>
@@ -30405,15 +30433,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The learner accepts the epoch and reports its last zxid, so that the leader can see what is missing.</source>
-        <translation>learner 用自己最后的 zxid 应答 leader 的 epoch，让 leader 知道它缺少什么。</translation>
+        <translation>learner 接受新的 epoch，并报告自己最后的 zxid，leader 据此判断要补发什么。</translation>
     </message>
     <message>
         <source>This ACK confirms the leader&apos;s history, not a single write.</source>
-        <translation>这个 ACK 应答的是 leader 的历史，而不是某一次写入。</translation>
+        <translation>这个 ACK 确认的是同步完成，而不是某一个事务。</translation>
     </message>
     <message>
         <source>Writes and sync requests must go through the leader, so other servers forward them.</source>
-        <translation>只有 leader 能给写请求和 sync 排序，所以其他服务器要转发它们。</translation>
+        <translation>写请求和 sync 必须经过 leader，所以其他服务器要转发。</translation>
     </message>
     <message>
         <source>Why isn&apos;t %1 doing anything?</source>
@@ -30425,11 +30453,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That depends on a real client, which ZabLab cannot predict.</source>
-        <translation>这取决于真实客户端，ZabLab 无法预演它的行为。</translation>
+        <translation>这取决于真实客户端，ZabLab 无法预测。</translation>
     </message>
     <message>
         <source>%1 holds %2 now.</source>
-        <translation>%2 现在由 %1 持有。</translation>
+        <translation>%1 接手了 %2。</translation>
     </message>
     <message>
         <source>Nobody can get %1 until there is a leader again.</source>
@@ -30449,15 +30477,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 read an old value of %2, “%3”, because %4 lacked the latest write.</source>
-        <translation>%1 读到了 %2 的旧值“%3”，因为 %4 还没有最新的写入。</translation>
+        <translation>%1 读到了 %2 的旧值“%3”，因为 %4 还没同步到最新数据。</translation>
     </message>
     <message>
         <source>No leader can be elected: only %1 voters are working, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在工作，而选举需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者在工作，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: only %1 voter is working, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在工作，而选举需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者在工作，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>Why does %1 have a new session?</source>
@@ -30465,11 +30493,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is back, but it has lost %2.</source>
-        <translation>%1 回来了，但已经失去了 %2。</translation>
+        <translation>%1 已恢复，但不再持有 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s write took %2, longer than usual, because every quorum includes a slow disk.</source>
-        <translation>%1 的写入用了 %2，比平时久，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
+        <translation>%1 的写入用了 %2，比平时慢，因为要凑够过半，就少不了慢磁盘。</translation>
     </message>
     <message>
         <source>Why did %1&apos;s %2 request take %3?</source>
@@ -30517,7 +30545,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 listed %2 on %3 (children: %4).</source>
-        <translation>%1 在 %3 上列出了 %2（子节点：%4 个）。</translation>
+        <translation>%1 从 %3 读取 %2 的子节点，共 %4 个。</translation>
     </message>
     <message>
         <source>%1&apos;s sync returned once %2 had caught up with %3.</source>
@@ -30525,15 +30553,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync returned from %2, which was LEADING and so asked no other server.</source>
-        <translation>%1 的 sync 从 %2 返回了，%2 当时是 LEADING，所以没有询问其他服务器。</translation>
+        <translation>%2 当时处于 LEADING 状态，没有询问其他服务器就应答了 %1 的 sync。</translation>
     </message>
     <message>
         <source>%1&apos;s reply was stale, because its own tree lacked write %2.</source>
-        <translation>%1 的应答是过时的，因为它自己的树里当时没有写入 %2。</translation>
+        <translation>%1 返回的是旧值，因为当时还没有应用事务 %2。</translation>
     </message>
     <message>
         <source>Write %1 was committed with ACKs from a quorum: %2.</source>
-        <translation>写入 %1 得到过半服务器（%2）的 ACK 后提交。</translation>
+        <translation>事务 %1 收到过半 ACK（%2）后提交。</translation>
     </message>
     <message>
         <source>%1 got no reply, but its write had failed anyway (%2).</source>
@@ -30541,7 +30569,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s session expired without any ephemeral znodes.</source>
-        <translation>%1 的会话过期了，它没有临时节点。</translation>
+        <translation>%1 的会话过期了（它没有临时节点）。</translation>
     </message>
     <message>
         <source>The traffic has stopped (sessions closed: %1 of %2).</source>
@@ -30553,19 +30581,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The resource accepted %1&apos;s write: it had seen no token newer than %2.</source>
-        <translation>资源接受了 %1 的写入：它当时没见过比 %2 更新的令牌。</translation>
+        <translation>资源接受了 %1 的写入，因为还没见过比 %2 更大的令牌。</translation>
     </message>
     <message>
         <source>%1 keeps leading, because it still has a quorum (voters: %2 working, %3 needed).</source>
-        <translation>%1 继续担任 leader，因为投票者仍然够数（可用 %2 个，需要 %3 个）。</translation>
+        <translation>%1 仍是 leader，因为投票者还够（可用 %2 个，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 have not joined %2.</source>
-        <translation>%1 尚未加入 %2。</translation>
+        <translation>%1 还没有跟随 %2。</translation>
     </message>
     <message>
         <source>%1 has not joined %2.</source>
-        <translation>%1 尚未加入 %2。</translation>
+        <translation>%1 还没有跟随 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s disk is full, which the server finds out when it next writes there.</source>
@@ -30581,7 +30609,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 ended up with %1&apos;s value, “%3”, because that request reached the leader last.</source>
-        <translation>%2 最终是 %1 写的值“%3”，因为这个请求最后到达 leader。</translation>
+        <translation>%1 的请求后到达 leader，所以 %2 最终的值是“%3”。</translation>
     </message>
     <message>
         <source>%2 refused %1, because %1 had seen zxid %3 and %2 was only at %4.</source>
@@ -30597,11 +30625,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync did not help, because a deposed leader replied to it without asking a quorum.</source>
-        <translation>%1 的 sync 没有起作用，因为已被取代的 leader 没有询问过半服务器就应答了它。</translation>
+        <translation>%1 的 sync 没起作用：应答的是已被取代的旧 leader，它不会询问过半服务器。</translation>
     </message>
     <message>
         <source>An fsync on %1 now takes %2, and the fastest quorum of disks needs %3.</source>
-        <translation>%1 上的一次 fsync 现在需要 %2，最快的过半磁盘需要 %3。</translation>
+        <translation>%1 现在每次 fsync 要 %2；过半服务器落盘最快要 %3。</translation>
     </message>
     <message>
         <source>%1&apos;s clock runs at the normal speed.</source>
@@ -30609,15 +30637,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s old session expired without any ephemeral znodes.</source>
-        <translation>%1 的旧会话过期了，它没有临时节点。</translation>
+        <translation>%1 的旧会话过期了（它没有临时节点）。</translation>
     </message>
     <message>
         <source>%1&apos;s old session expired, so its znode under %2 was deleted.</source>
-        <translation>%1 的旧会话过期了，因此它在 %2 下的节点被删除。</translation>
+        <translation>%1 的旧会话过期，该会话在 %2 下的节点随之被删除。</translation>
     </message>
     <message>
         <source>%1&apos;s old session expired, so its %2 ephemeral znodes were deleted.</source>
-        <translation>%1 的旧会话过期了，因此它的 %2 个临时节点被删除。</translation>
+        <translation>%1 的旧会话过期，该会话的 %2 个临时节点随之被删除。</translation>
     </message>
     <message>
         <source>%1&apos;s old session has ended.</source>
@@ -30625,11 +30653,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 gets a correct list from ZooKeeper.</source>
-        <translation>%1 从 ZooKeeper 得到正确的列表。</translation>
+        <translation>%1 从 ZooKeeper 查到了正确的列表。</translation>
     </message>
     <message>
         <source>%1 gets no reply from ZooKeeper.</source>
-        <translation>%1 得不到 ZooKeeper 的应答。</translation>
+        <translation>%1 查询 ZooKeeper 没有应答。</translation>
     </message>
     <message>
         <source>%1, because it was next in line.</source>
@@ -30637,59 +30665,59 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1, because its session survived.</source>
-        <translation>%1，因为它的会话保住了。</translation>
+        <translation>%1，因为会话没有过期。</translation>
     </message>
     <message>
         <source>%2, because %1&apos;s session survived.</source>
-        <translation>%2，因为 %1 的会话保住了。</translation>
+        <translation>%2，因为 %1 的会话没有过期。</translation>
     </message>
     <message>
         <source>%2, because %1 had that committed write when it won.</source>
-        <translation>%2，因为 %1 当选时已有这个已提交的写入。</translation>
+        <translation>%2：这次写入已提交，%1 当选时就有。</translation>
     </message>
     <message>
         <source>%2, because %1 had logged that write, although its COMMIT never reached %1.</source>
-        <translation>%2，因为 %1 的日志里有那次写入，尽管 %1 没有收到它的 COMMIT。</translation>
+        <translation>%2：%1 虽然没收到 COMMIT，但日志里有这次写入。</translation>
     </message>
     <message>
         <source>%2, because %1 sent it again when it reconnected.</source>
-        <translation>%2，因为 %1 重连时重新发送了它。</translation>
+        <translation>%2，因为 %1 重连时重新注册了监听。</translation>
     </message>
     <message>
         <source>%1, and a correct list from Eureka.</source>
-        <translation>%1，从 Eureka 得到正确的列表。</translation>
+        <translation>%1；Eureka 的列表正确。</translation>
     </message>
     <message>
         <source>%1, and a possibly old list from Eureka.</source>
-        <translation>%1，从 Eureka 得到可能过时的列表。</translation>
+        <translation>%1；Eureka 的列表可能已过时。</translation>
     </message>
     <message>
         <source>%1, and an old list from Eureka.</source>
-        <translation>%1，从 Eureka 得到过时的列表。</translation>
+        <translation>%1；Eureka 的列表已过时。</translation>
     </message>
     <message>
         <source>%1, and no list from Eureka.</source>
-        <translation>%1，从 Eureka 得不到列表。</translation>
+        <translation>%1；Eureka 没有返回列表。</translation>
     </message>
     <message>
         <source>%2 (they have been restarted since).</source>
-        <translation>%2（之后已重启）。</translation>
+        <translation>%2（现已重启）。</translation>
     </message>
     <message>
         <source>%2 (it has been restarted since).</source>
-        <translation>%2（之后已重启）。</translation>
+        <translation>%2（现已重启）。</translation>
     </message>
     <message>
         <source>%1 (that has been undone since).</source>
-        <translation>%1（之后已恢复）。</translation>
+        <translation>%1（现已恢复）。</translation>
     </message>
     <message>
         <source>%1 and %2 both think they hold the lock, but only %2 does.</source>
-        <translation>%1 和 %2 都以为自己持有锁，其实只有 %2。</translation>
+        <translation>%1 和 %2 都以为自己持有锁，真正的持有者是 %2。</translation>
     </message>
     <message>
         <source>%1 and %2 both think they are elected, but only %2 is.</source>
-        <translation>%1 和 %2 都以为自己当选了，其实只有 %2。</translation>
+        <translation>%1 和 %2 都以为自己当选了，真正当选的是 %2。</translation>
     </message>
     <message>
         <source>%1 has not noticed.</source>
@@ -30697,7 +30725,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 started at the same moment.</source>
-        <translation>%1 在同一时刻启动。</translation>
+        <translation>%1 同时启动。</translation>
     </message>
     <message>
         <source>%2 can reach no voter but %1 (votes: %3 possible, %4 needed).</source>
@@ -30705,7 +30733,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 learned of %2 through %3, and changed its vote to %2.</source>
-        <translation>%1 通过 %3 得知了 %2，于是改投 %2。</translation>
+        <translation>%1 从 %3 的选票得知 %2 更优，于是改投 %2。</translation>
     </message>
     <message>
         <source>%1 had switched its vote to %2.</source>
@@ -30717,15 +30745,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader checks each write against all earlier ones.</source>
-        <translation>leader 会对照之前的所有写入检查每个写入。</translation>
+        <translation>leader 校验每次写入时，都会考虑此前的所有写入。</translation>
     </message>
     <message>
         <source>ZooKeeper promises that a committed write survives crashes, even if its COMMIT was lost, as long as no disk loses what it acknowledged.</source>
-        <translation>ZooKeeper 保证：只要没有磁盘丢失已确认的数据，已提交的写入就不会因崩溃而丢失，即使它的 COMMIT 丢了。</translation>
+        <translation>ZooKeeper 保证：只要磁盘不丢已确认的数据，已提交的事务就不会因崩溃而丢失，即使 COMMIT 没有送达。</translation>
     </message>
     <message>
         <source>ZooKeeper promises that a write which an established leader lacks never returns.</source>
-        <translation>ZooKeeper 保证：已确立的 leader 所没有的写入，永远不会再出现。</translation>
+        <translation>ZooKeeper 保证：新 leader 上任时没有的事务，以后也不会再出现。</translation>
     </message>
     <message>
         <source>ZooKeeper promises that all servers apply writes in one order, and that a session&apos;s requests keep theirs.</source>
@@ -30737,15 +30765,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper promises that an ephemeral znode is deleted when its session ends, and not when its connection is lost.</source>
-        <translation>ZooKeeper 保证：临时节点在会话结束时删除，而不是在连接断开时。</translation>
+        <translation>ZooKeeper 保证：临时节点在会话结束时才删除，连接断开并不会删除它。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that a write without a reply has failed, or that it has succeeded.</source>
-        <translation>没有得到应答的写入，ZooKeeper 既不保证它失败了，也不保证它成功了。</translation>
+        <translation>写入没有收到应答时，可能已经成功，也可能失败了，ZooKeeper 不作保证。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that a read is fresh. A sync before it helps, unless a deposed leader replies to that sync.</source>
-        <translation>ZooKeeper 不保证读到的是最新数据。先调用 sync 会有帮助，除非应答它的是已被取代的 leader。</translation>
+        <translation>ZooKeeper 不保证读到最新数据。先调用 sync 通常能读到最新值，除非应答 sync 的是已被取代的旧 leader。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that a one-time watch reports every change.</source>
@@ -30753,7 +30781,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper does not promise that a holder learns in time, or at all, that it has lost a lock: a holder does not watch its own znode.</source>
-        <translation>ZooKeeper 不保证持有者能及时得知自己失去了锁，甚至不保证它会得知：持有者不监听自己的节点。</translation>
+        <translation>持有者不监听自己的节点，所以丢了锁未必能及时发现，甚至可能一直不知道。ZooKeeper 对此不作保证。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that a session ends on time: only a leader with a quorum ends it, and a new leader restarts its timeout.</source>
@@ -30761,27 +30789,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper does not promise to work whenever most servers are running: only voters count.</source>
-        <translation>ZooKeeper 不保证多数服务器在运行就能工作：只有投票者才算数。</translation>
+        <translation>多数服务器在运行，ZooKeeper 也未必可用：过半只算投票者。</translation>
     </message>
     <message>
         <source>%1 synchronized with the leader, %2, and now serve clients.</source>
-        <translation>%1 已与 leader %2 同步，现在为客户端提供服务。</translation>
+        <translation>%1 已与 leader %2 完成同步，开始对外服务。</translation>
     </message>
     <message>
         <source>%1 synchronized with the leader, %2, and now serves clients.</source>
-        <translation>%1 已与 leader %2 同步，现在为客户端提供服务。</translation>
+        <translation>%1 已与 leader %2 完成同步，开始对外服务。</translation>
     </message>
     <message>
         <source>%1 now serve clients.</source>
-        <translation>%1 现在为客户端提供服务。</translation>
+        <translation>%1 开始对外服务。</translation>
     </message>
     <message>
         <source>%1 now serves clients.</source>
-        <translation>%1 现在为客户端提供服务。</translation>
+        <translation>%1 开始对外服务。</translation>
     </message>
     <message>
         <source>%1&apos;s disk was full, so it stopped logging and acknowledging writes.</source>
-        <translation>%1 的磁盘当时已满，因此不再记录和确认写入。</translation>
+        <translation>%1 当时磁盘已满，所以不再写日志，也不再返回 ACK。</translation>
     </message>
     <message>
         <source>%1 cannot reach %2, and can serve only read-only clients.</source>
@@ -30789,19 +30817,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader, %2, heard nothing in %1&apos;s old session for its timeout of %3, so it expired that session.</source>
-        <translation>leader %2 在 %3 的超时时间内没有收到 %1 旧会话的任何消息，于是让该会话过期。</translation>
+        <translation>leader %2 在超时时间（%3）内没收到 %1 旧会话的消息，于是判定该会话过期。</translation>
     </message>
     <message>
         <source>%1 gets an inaccurate list from ZooKeeper.</source>
-        <translation>%1 从 ZooKeeper 得到不准确的列表。</translation>
+        <translation>%1 从 ZooKeeper 查到的列表不准确。</translation>
     </message>
     <message>
         <source>%2, winning with a newer history than %1&apos;s.</source>
-        <translation>%2，它的历史比 %1 的新。</translation>
+        <translation>%2，凭较新的数据胜过了 %1。</translation>
     </message>
     <message>
         <source>%2, winning a tie with %1 by its larger id.</source>
-        <translation>%2，它与 %1 的历史一样新，但 myid 更大。</translation>
+        <translation>%2，凭更大的 myid 胜过了数据一样新的 %1。</translation>
     </message>
     <message>
         <source>%1, because the leader removes emptied containers and expired TTL znodes.</source>
@@ -30841,27 +30869,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was not notified again: its watch fired at write %2, and a watch fires only once.</source>
-        <translation>%1 没有再次收到通知：它的监听已在写入 %2 时触发，而监听只触发一次。</translation>
+        <translation>%1 没有再收到通知：监听只触发一次，已被事务 %2 触发过了。</translation>
     </message>
     <message>
         <source>%1 joined %2 and discarded the uncommitted writes that %2 lacked, starting with %3.</source>
-        <translation>%1 加入了 %2，并丢弃了 %2 所没有的未提交写入，从 %3 开始。</translation>
+        <translation>%1 开始跟随 %2，并丢弃了 %3 及之后的未提交事务，因为 %2 没有这些事务。</translation>
     </message>
     <message>
         <source>%1 found %2 on %3.</source>
-        <translation>%1 在 %3 上找到了 %2。</translation>
+        <translation>%1 在 %3 上查到 %2 存在。</translation>
     </message>
     <message>
         <source>%1, because its session had ended.</source>
-        <translation>%1，因为它的会话已经结束。</translation>
+        <translation>%1，因为会话已经结束。</translation>
     </message>
     <message>
         <source>%2, even before the old leader, %1, proposed it.</source>
-        <translation>%2，当时旧 leader %1 甚至还没有提议它。</translation>
+        <translation>%2；旧 leader %1 甚至还没来得及发出提议。</translation>
     </message>
     <message>
         <source>%2, which %1 cannot get now that it has been replaced.</source>
-        <translation>%2，而 %1 已被取代，不可能再凑齐。</translation>
+        <translation>%2；%1 已被取代，不可能再凑齐。</translation>
     </message>
     <message>
         <source>%1, and readonlymode.enabled is off.</source>
@@ -30869,7 +30897,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 for %1.</source>
-        <translation>%2，路径是 %1。</translation>
+        <translation>%2，操作的节点是 %1。</translation>
     </message>
     <message>
         <source>%1 again?</source>
@@ -30877,7 +30905,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 were equally up to date (zxid %3), so %1 won by its larger id.</source>
-        <translation>%2 的历史一样新（zxid %3），%1 凭更大的 myid 胜出。</translation>
+        <translation>%2 的数据一样新（zxid %3），%1 的 myid 最大，因此当选。</translation>
     </message>
     <message>
         <source>%1 was ephemeral, but the session in which %2 created it had not expired yet.</source>
@@ -30897,7 +30925,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 compared two votes only by their ids.</source>
-        <translation>%1 只按 id 比较了两张选票。</translation>
+        <translation>%1 比较两张选票时只看了 myid。</translation>
     </message>
     <message>
         <source>%1 acknowledged a write before it was on disk.</source>
@@ -30917,7 +30945,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 did not send a write to a joining learner.</source>
-        <translation>%1 没有把写入发给正在加入的 learner。</translation>
+        <translation>%1 没有把事务发给正在同步的 learner。</translation>
     </message>
     <message>
         <source>%1 began serving before a quorum had synchronized.</source>
@@ -30929,7 +30957,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 accepted a client that had seen newer data.</source>
-        <translation>%1 接受了一个见过更新数据的客户端。</translation>
+        <translation>%1 接受了 zxid 比自己大的客户端。</translation>
     </message>
     <message>
         <source>%1 ended a session without asking the leader.</source>
@@ -30941,7 +30969,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only a leader with a quorum can end a session, and there was none for %1.</source>
-        <translation>只有得到过半支持的 leader 才能结束会话，而有 %1 没有这样的 leader。</translation>
+        <translation>只有得到过半支持的 leader 才能结束会话，而集群有 %1 的时间没有这样的 leader。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that an ACL protects a subtree: ACLs are not inherited, and only the parent&apos;s ACL decides who may create or delete a znode.</source>
@@ -30953,31 +30981,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even after %1, %2 does not serve under a leader.</source>
-        <translation>即使过了 %1，%2 也没有在 leader 之下提供服务。</translation>
+        <translation>再等 %1，%2 也无法恢复服务。</translation>
     </message>
     <message>
         <source>%1 became voters, making the quorum %2 of %3.</source>
-        <translation>%1 成为投票者，过半变为 %3 台中的 %2 台。</translation>
+        <translation>%1 成为投票者，现在共 %3 台，过半需要 %2 台。</translation>
     </message>
     <message>
         <source>%1 became a voter, making the quorum %2 of %3.</source>
-        <translation>%1 成为投票者，过半变为 %3 台中的 %2 台。</translation>
+        <translation>%1 成为投票者，现在共 %3 台，过半需要 %2 台。</translation>
     </message>
     <message>
         <source>%1 became observers, leaving a quorum of %2 of the %3 voters.</source>
-        <translation>%1 成为 observer，过半需要 %3 个投票者中的 %2 个。</translation>
+        <translation>%1 成为 observer，投票者还剩 %3 个，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>%1 became an observer, leaving a quorum of %2 of the %3 voters.</source>
-        <translation>%1 成为 observer，过半需要 %3 个投票者中的 %2 个。</translation>
+        <translation>%1 成为 observer，投票者还剩 %3 个，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>%1 were removed from the ensemble, leaving a quorum of %2 of %3.</source>
-        <translation>%1 被移出集群，过半需要 %3 台中的 %2 台。</translation>
+        <translation>%1 被移出集群，现在共 %3 台，过半需要 %2 台。</translation>
     </message>
     <message>
         <source>%1 was removed from the ensemble, leaving a quorum of %2 of %3.</source>
-        <translation>%1 被移出集群，过半需要 %3 台中的 %2 台。</translation>
+        <translation>%1 被移出集群，现在共 %3 台，过半需要 %2 台。</translation>
     </message>
     <message>
         <source>%1 are not members, so they do not count toward a quorum and cannot lead.</source>
@@ -30989,19 +31017,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A reconfiguration is a write, so it needs a quorum of the old configuration.</source>
-        <translation>重新配置是一次写入，所以需要旧配置中的过半服务器。</translation>
+        <translation>重新配置也是一个事务，需要旧配置中的过半服务器确认。</translation>
     </message>
     <message>
         <source>%1 started at the same moment, so no leader was elected before %2 was up.</source>
-        <translation>%1 在同一时刻启动，所以 %2 启动之前没有选出 leader。</translation>
+        <translation>%1 同时启动，所以 %2 启动之前还没有选出 leader。</translation>
     </message>
     <message>
         <source>%1 without an election, because the reconfiguration named it.</source>
-        <translation>%1，没有经过选举，因为重新配置指定了它。</translation>
+        <translation>%1：这是重新配置时直接指定的，没有经过选举。</translation>
     </message>
     <message>
         <source>%3, because too few of the new voters were with the leader (%1 there, %2 needed).</source>
-        <translation>%3，因为与 leader 同步的新配置投票者太少（现有 %1 个，需要 %2 个）。</translation>
+        <translation>%3，因为新配置中已与 leader 同步的投票者太少（现有 %1 个，需要 %2 个）。</translation>
     </message>
     <message>
         <source>%2, although %1 got no reply.</source>
@@ -31013,7 +31041,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 remains the leader, because a server that joins does not replace a leader with a quorum.</source>
-        <translation>%1 仍是 leader，因为加入的服务器不会取代有过半支持的 leader。</translation>
+        <translation>%1 仍是 leader：只要 leader 还有过半支持，新加入的服务器就不会取代它。</translation>
     </message>
     <message>
         <source>Lists with exactly the instances that could be reached: %1.</source>
@@ -31021,7 +31049,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was committed once %2 had it on disk.</source>
-        <translation>%2 把写入 %1 存到磁盘后，就提交了它。</translation>
+        <translation>事务 %1 在 %2 上落盘后即提交。</translation>
     </message>
     <message>
         <source>%1, but that has not been committed.</source>
@@ -31033,7 +31061,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>There was an election, because %1.</source>
-        <translation>%1，所以举行了选举。</translation>
+        <translation>%1，触发了选举。</translation>
     </message>
     <message>
         <source>Before the election, %1.</source>
@@ -31045,7 +31073,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had to look for a leader, because %2.</source>
-        <translation>%2，所以 %1 不得不寻找 leader。</translation>
+        <translation>%2，所以 %1 只好重新寻找 leader。</translation>
     </message>
     <message>
         <source>%1, so it did not lead.</source>
@@ -31053,7 +31081,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 heard nothing from %1 for the session timeout of %3, so it decided to expire the session.</source>
-        <translation>%2 在会话超时 %3 内没有得到 %1 的任何消息，于是决定让会话过期。</translation>
+        <translation>%2 在会话超时时间（%3）内没收到 %1 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>Why was %1 told that its session had expired?</source>
@@ -31077,7 +31105,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 told %1 that its session had expired, although no such write was committed, so %1 gave up.</source>
-        <translation>虽然这样的写入并未提交，%2 却告诉 %1 会话已过期，于是 %1 放弃了会话。</translation>
+        <translation>关闭会话的事务并未提交，%2 却告诉 %1 会话已过期，于是 %1 放弃了会话。</translation>
     </message>
     <message>
         <source>No vote is in flight, so the election waits until a server sends its vote again.</source>
@@ -31085,11 +31113,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The notification about %2 reached %1 before this reply: a notification always comes before newer data.</source>
-        <translation>关于 %2 的通知先于这次应答到达 %1：通知总是先于更新的数据到达。</translation>
+        <translation>%1 先收到 %2 的通知，后收到这次应答：通知总是比新数据先到。</translation>
     </message>
     <message>
         <source>%1 gets a correct but empty list from ZooKeeper.</source>
-        <translation>%1 从 ZooKeeper 得到正确的空列表。</translation>
+        <translation>%1 从 ZooKeeper 查到的列表是空的，与实际相符。</translation>
     </message>
     <message>
         <source>%1&apos;s files were deleted, so it will start with an empty disk.</source>
@@ -31113,7 +31141,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Messages that %2 exchanges with %1 are no longer slowed.</source>
-        <translation>%2 与 %1 之间的消息不再被拖慢。</translation>
+        <translation>%2 与 %1 之间的延迟已恢复正常。</translation>
     </message>
     <message>
         <source>Some packets that %2 exchanges with %1 now arrive twice.</source>
@@ -31125,11 +31153,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A message from %2 to %1, or back, now takes %3.</source>
-        <translation>%2 与 %1 之间的一条消息现在需要 %3。</translation>
+        <translation>%2 与 %1 之间的单向延迟现在是 %3。</translation>
     </message>
     <message>
         <source>%1 now does its own work without a delay.</source>
-        <translation>%1 现在处理自己的工作时没有延迟。</translation>
+        <translation>%1 的内部处理不再有延迟。</translation>
     </message>
     <message>
         <source>Each of %1&apos;s callbacks now takes %2, and they run one at a time.</source>
@@ -31137,11 +31165,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 now needs %2 to apply each write.</source>
-        <translation>%1 现在应用每次写入需要 %2。</translation>
+        <translation>%1 现在每应用一个事务要 %2。</translation>
     </message>
     <message>
         <source>Whenever %1 leads, it needs %2 to prepare each write.</source>
-        <translation>%1 担任 leader 时，准备每次写入需要 %2。</translation>
+        <translation>%1 担任 leader 时，每预处理一个写请求要 %2。</translation>
     </message>
     <message>
         <source>%1 cannot connect: every server that it can reach refuses new connections.</source>
@@ -31181,7 +31209,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader waits only for the fastest quorum, so this makes its commits no slower.</source>
-        <translation>leader 只等最快的过半服务器，所以这不会拖慢它的提交。</translation>
+        <translation>leader 收到过半 ACK 就提交，所以提交不会变慢。</translation>
     </message>
     <message>
         <source>%1&apos;s write took %2.</source>
@@ -31189,7 +31217,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s write took only %2, because the leader waits only for the fastest quorum.</source>
-        <translation>%1 的写入只用了 %2，因为 leader 只等最快的过半服务器。</translation>
+        <translation>%1 的写入只用了 %2，因为 leader 收到过半 ACK 就提交。</translation>
     </message>
     <message>
         <source>%3, because its request and the commit crossed the slow link between %1 and %2.</source>
@@ -31197,7 +31225,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1, because every quorum needs a slow link.</source>
-        <translation>%1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
+        <translation>%1，因为要凑够过半，就绕不开慢链路。</translation>
     </message>
     <message>
         <source>%2, because %1 is slow to process each write.</source>
@@ -31209,15 +31237,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2, but a write through %1 has to cross a slow link.</source>
-        <translation>%2，但通过 %1 的写入要经过慢链路。</translation>
+        <translation>%2；但经 %1 转发的写请求要走慢链路。</translation>
     </message>
     <message>
         <source>%1 stepped down at %2 while it was disconnected, and leads again.</source>
-        <translation>%1 断开连接期间在 %2 退位，现在重新当选。</translation>
+        <translation>%1 断开连接期间放弃了 %2 的 leader 身份，现在重新当选。</translation>
     </message>
     <message>
         <source>%1 cannot act, but its znode is first in line for %2 until its session expires.</source>
-        <translation>%1 无法行动，但在会话过期之前，它的 znode 仍排在 %2 的第一位。</translation>
+        <translation>%1 已无法工作，但在会话过期之前，它的节点仍排在 %2 的第一位。</translation>
     </message>
     <message>
         <source>%1 dropped out of the barrier %2 when it lost its connection, but its znode there still counts.</source>
@@ -31229,15 +31257,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was lost, because %2 took over without it.</source>
-        <translation>写入 %1 丢失了，因为接任的 %2 没有它。</translation>
+        <translation>事务 %1 丢失了，因为接任的 %2 没有这个事务。</translation>
     </message>
     <message>
         <source>Write %1 was lost in a crash before any disk had it, so no election could have kept it.</source>
-        <translation>写入 %1 还没写到任何磁盘上就在崩溃中丢失了，所以任何选举都保不住它。</translation>
+        <translation>事务 %1 还没在任何服务器上落盘，就随崩溃丢失了，无论谁当选都保不住。</translation>
     </message>
     <message>
         <source>Write %1 survived, because %2 had it when it took over.</source>
-        <translation>写入 %1 保留了下来，因为 %2 接任时已有它。</translation>
+        <translation>事务 %1 保留了下来，因为 %2 接任时已有这个事务。</translation>
     </message>
     <message>
         <source>Why can&apos;t %1 rely on its turn at %2?</source>
@@ -31261,7 +31289,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is stuck in line for %2, behind a znode of its own that it does not know about.</source>
-        <translation>%1 卡在 %2 的队列中，前面是一个它自己创建却不知道的 znode。</translation>
+        <translation>%1 卡在 %2 的队列中：排在前面的节点是它自己创建的，它却不知道。</translation>
     </message>
     <message>
         <source>%1 added an element to the queue %2.</source>
@@ -31273,11 +31301,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 got no reply to its delete, so an element of %2 is gone although %1 never got it.</source>
-        <translation>%1 的删除请求没有得到应答，所以 %2 中的一个元素已不在，而 %1 并没有拿到它。</translation>
+        <translation>%1 的删除请求没有收到应答：%2 中的元素已被删除，%1 却没有拿到。</translation>
     </message>
     <message>
         <source>%1 is back in %2, with a new session.</source>
-        <translation>%1 以新的会话回到了 %2。</translation>
+        <translation>%1 用新会话重新加入了 %2。</translation>
     </message>
     <message>
         <source>%1 and %2 both hold %3, although both of their znodes are in line.</source>
@@ -31285,11 +31313,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has no connection, and is trying to get one.</source>
-        <translation>%1 没有连接，正在尝试建立连接。</translation>
+        <translation>%1 尚未连上，正在尝试连接。</translation>
     </message>
     <message>
         <source>The first znode in line for %2 is %1&apos;s, but %1 does not know that, so it stays until %1&apos;s session ends.</source>
-        <translation>%2 的队首 znode 属于 %1，但 %1 并不知道，所以它会一直留到 %1 的会话结束。</translation>
+        <translation>排在 %2 最前面的节点属于 %1，但 %1 并不知道，所以这个节点会一直留到会话结束。</translation>
     </message>
     <message>
         <source>%1 does not know that the first znode under %2 is its own, so it will not delete it.</source>
@@ -31305,7 +31333,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No leader has a quorum at the moment, so no write can be committed.</source>
-        <translation>此刻没有哪个 leader 得到过半服务器的支持，所以任何写入都无法提交。</translation>
+        <translation>集群此刻没有可用的 leader，所以任何写入都无法提交。</translation>
     </message>
     <message>
         <source>%1 counts its quorum by its own zoo.cfg (voters: %2).</source>
@@ -31321,7 +31349,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2, because its zxid marked the start of a newer epoch, although %1 had the same writes.</source>
-        <translation>%2，因为它的 zxid 标记着一个较新 epoch 的开始，尽管 %1 拥有相同的写入。</translation>
+        <translation>%2：虽然数据与 %1 相同，但 zxid 已是新 epoch 的起点，所以更大。</translation>
     </message>
     <message>
         <source>%1 is not a member until a reconfiguration adds it.</source>
@@ -31329,7 +31357,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has given up %2, because its library, Curator, drops a session after a whole timeout without a connection.</source>
-        <translation>%1 已放弃 %2，因为断开满一个会话超时后，它的客户端库 Curator 会放弃会话。</translation>
+        <translation>%1 已放弃 %2：断开的时间达到会话超时后，客户端库 Curator 会自行放弃会话。</translation>
     </message>
     <message>
         <source>%1&apos;s old session was lost with the servers&apos; data.</source>
@@ -31345,11 +31373,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s notification about %2 is waiting for an earlier callback to end.</source>
-        <translation>%1 收到的 %2 的通知正在等待前面的回调结束。</translation>
+        <translation>%1 已收到 %2 的通知，但要等前面的回调结束才能处理。</translation>
     </message>
     <message>
         <source>%1&apos;s notification about %2 waited %3, because callbacks run one at a time.</source>
-        <translation>%1 收到的 %2 的通知等待了 %3，因为回调只能逐个执行。</translation>
+        <translation>%2 的通知在 %1 排队等了 %3，因为回调只能逐个执行。</translation>
     </message>
     <message>
         <source>%1 is still the leader.</source>
@@ -31365,15 +31393,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s library, Curator, gave up its session by itself, after a whole timeout without a connection.</source>
-        <translation>断开满一个会话超时后，%1 的客户端库 Curator 自行放弃了会话。</translation>
+        <translation>%1 断开的时间达到了会话超时，客户端库 Curator 自行放弃了会话。</translation>
     </message>
     <message>
         <source>No session can expire without a leader that has a quorum.</source>
-        <translation>没有得到过半支持的 leader，任何会话都不会过期。</translation>
+        <translation>集群没有可用的 leader 时，会话不会过期。</translation>
     </message>
     <message>
         <source>%1 cannot be changed or deleted until a leader has a quorum again.</source>
-        <translation>在 leader 重新得到过半支持之前，%1 不能被修改或删除。</translation>
+        <translation>集群恢复可用之前，%1 无法修改或删除。</translation>
     </message>
     <message>
         <source>%1 has not been notified about %2 so far.</source>
@@ -31381,15 +31409,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 still has its znode under %2.</source>
-        <translation>%1 在 %2 下的 znode 仍然存在。</translation>
+        <translation>%1 在 %2 下的节点还在。</translation>
     </message>
     <message>
         <source>%1 stays with %2 although %3 is back, because a client does not leave a working connection.</source>
-        <translation>%3 虽然恢复了，%1 仍然留在 %2，因为客户端不会放弃正常的连接。</translation>
+        <translation>%3 虽然恢复了，%1 仍然连着 %2：只要连接正常，客户端就不会换服务器。</translation>
     </message>
     <message>
         <source>%1, because readers share the lock and no writer is ahead of it.</source>
-        <translation>%1，因为读锁可以共享，而且它前面没有写者。</translation>
+        <translation>%1，因为读锁可以共享，而且前面没有客户端等写锁。</translation>
     </message>
     <message>
         <source>%3, but %1 was notified only when it reconnected to %2.</source>
@@ -31409,11 +31437,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had a newer history than %2 (zxid %3 against %4), but %2 was elected without counting %1&apos;s vote.</source>
-        <translation>%1 当时的历史比 %2 新（zxid %3 对 %4），但 %2 当选时没有计入 %1 的选票。</translation>
+        <translation>当时 %1 的数据（%3）比 %2（%4）新，但 %2 当选时没有计入 %1 的选票。</translation>
     </message>
     <message>
         <source>%1&apos;s vote arrived before %2 was LOOKING, and did not arrive again before %2 was elected.</source>
-        <translation>%1 的选票到达时 %2 还没进入 LOOKING，而 %2 当选之前这张选票没有再次到达。</translation>
+        <translation>%1 的选票到达时，%2 还没进入 LOOKING；直到 %2 当选，这张选票也没有再次送达。</translation>
     </message>
     <message>
         <source>%1&apos;s vote did not reach %2 before %2 was elected.</source>
@@ -31433,7 +31461,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 loaded its snapshot of zxid %2, and replayed the log after that (writes: %3).</source>
-        <translation>%1 加载了 zxid %2 的快照，并重放了其后的日志（写入：%3 次）。</translation>
+        <translation>%1 加载了 zxid %2 的快照，并重放了其后日志中的 %3 个事务。</translation>
     </message>
     <message>
         <source>%1 found no snapshot and no log, so it began with an empty tree.</source>
@@ -31441,27 +31469,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was proposed to end a session of %2.</source>
-        <translation>提议写入 %1 是为了结束 %2 的一个会话。</translation>
+        <translation>提议 %1 的目的是关闭 %2 的一个会话。</translation>
     </message>
     <message>
         <source>Write %1 ends an earlier session of %2, and deletes any ephemeral znodes that it owned.</source>
-        <translation>写入 %1 结束 %2 之前的一个会话，并删除该会话拥有的临时节点。</translation>
+        <translation>事务 %1 用于关闭 %2 之前的一个会话，并删除该会话的临时节点。</translation>
     </message>
     <message>
         <source>%1 had logged write %2 before that election.</source>
-        <translation>在那次选举之前，%1 已把写入 %2 记入日志。</translation>
+        <translation>在那次选举之前，%1 已把事务 %2 记入日志。</translation>
     </message>
     <message>
         <source>When the run began, write %2 was on the disk of %1.</source>
-        <translation>运行开始时，写入 %2 在 %1 的磁盘上。</translation>
+        <translation>运行开始时，事务 %2 在 %1 的磁盘上。</translation>
     </message>
     <message>
         <source>%1 discarded write %2 when it synchronized with %3.</source>
-        <translation>%1 与 %3 同步时丢弃了写入 %2。</translation>
+        <translation>%1 与 %3 同步时丢弃了事务 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s log has a different write under zxid %2, which was used twice.</source>
-        <translation>zxid %2 被用了两次，%1 的日志里是另一次写入。</translation>
+        <translation>zxid %2 被用了两次，%1 的日志里是另一个事务。</translation>
     </message>
     <message>
         <source>The leader looks for such znodes only once every %1.</source>
@@ -31473,19 +31501,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %3 changed %2, which fired %1&apos;s recursive watch further up (%4).</source>
-        <translation>写入 %3 改变了 %2，触发了 %1 设在上层的递归监听（%4）。</translation>
+        <translation>事务 %3 改变了 %2，触发了 %1 设在上层的递归监听（%4）。</translation>
     </message>
     <message>
         <source>Write %1 stored the same data in %2 again, but every setData raises the version and fires the watch.</source>
-        <translation>写入 %1 向 %2 存入了相同的数据，但每次 setData 都会增加版本并触发监听。</translation>
+        <translation>事务 %1 没有改变 %2 的内容，但每次 setData 都会增加版本号并触发监听。</translation>
     </message>
     <message>
         <source>%1&apos;s library had restored the watch that covers %2 when it reconnected.</source>
-        <translation>%1 的客户端库在重新连接时恢复了覆盖 %2 的监听。</translation>
+        <translation>%1 重连时，客户端库恢复了涉及 %2 的监听。</translation>
     </message>
     <message>
         <source>No committed write has made a change that %1&apos;s watch on %2 would report.</source>
-        <translation>还没有哪次已提交的写入做出过 %1 对 %2 的监听会报告的变化。</translation>
+        <translation>已提交的事务中，还没有哪个会触发 %1 对 %2 的监听。</translation>
     </message>
     <message>
         <source>%2 is the only server whose address %1 has.</source>
@@ -31501,7 +31529,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 does not know yet: it can learn that only from a server.</source>
-        <translation>%1 还不知道：它只能从服务器那里得知。</translation>
+        <translation>%1 还不知道，要连上服务器才能得知。</translation>
     </message>
     <message>
         <source>%1&apos;s request has not reached any server, so it has had no effect.</source>
@@ -31509,7 +31537,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No leader has proposed %1&apos;s write, so it has had no effect.</source>
-        <translation>没有 leader 提议过 %1 的这次写入，所以它没有生效。</translation>
+        <translation>leader 没有为 %1 的这次写入发出过提议，所以写入没有生效。</translation>
     </message>
     <message>
         <source>The read waited %3 behind %1&apos;s own %2 request, because a session&apos;s requests keep their order.</source>
@@ -31517,11 +31545,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 was committed before %1 had applied it, and reads do not wait for that.</source>
-        <translation>写入 %2 提交时 %1 还没有应用它，而读请求不会等待。</translation>
+        <translation>事务 %2 已提交，但 %1 当时还没有应用，而读请求不会等待。</translation>
     </message>
     <message>
         <source>Write %2 has deleted %1 since then.</source>
-        <translation>此后，写入 %2 删除了 %1。</translation>
+        <translation>此后，事务 %2 删除了 %1。</translation>
     </message>
     <message>
         <source>%1 stopped taking part in %2.</source>
@@ -31545,15 +31573,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 does not read %3 again unless you tell it to.</source>
-        <translation>除非你让它再读，否则 %2 不会重新读取 %3。</translation>
+        <translation>%2 不会自动重新读取 %3，需要你手动操作。</translation>
     </message>
     <message>
         <source>%1 was not notified, because its watch did not outlast its session.</source>
-        <translation>%1 没有收到通知，因为它的监听已失效，所属的会话也已结束。</translation>
+        <translation>%1 没有收到通知，因为会话已结束，监听也失效了。</translation>
     </message>
     <message>
         <source>%1 has nothing left to do at %2.</source>
-        <translation>%1 在 %2 上已经没有要做的事。</translation>
+        <translation>%1 在 %2 上的操作已结束。</translation>
     </message>
     <message>
         <source>%1&apos;s watch on %2 did not outlast its session.</source>
@@ -31561,23 +31589,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 could not finish a request that %1 had sent, and pings wait behind it, so %1 gave up after %3 of silence.</source>
-        <translation>%2 无法完成 %1 已发出的一个请求，而 ping 排在这个请求后面，所以 %1 等了 %3 仍没有消息，就放弃了。</translation>
+        <translation>%1 有个请求在 %2 上一直处理不完，ping 也堵在后面；%1 等了 %3 仍没有消息，就断开了连接。</translation>
     </message>
     <message>
         <source>%1&apos;s old session expired, so the %2 that it had created was deleted.</source>
-        <translation>%1 的旧会话已过期，所以它当时创建的 %2 已被删除。</translation>
+        <translation>%1 的旧会话过期，该会话创建的 %2 随之被删除。</translation>
     </message>
     <message>
         <source>%2, and with a larger id than %1, which had the same history.</source>
-        <translation>%2；%1 的历史与它一样新，但 myid 更小。</translation>
+        <translation>%2，又凭更大的 myid 胜过了数据一样新的 %1。</translation>
     </message>
     <message>
         <source>%1&apos;s sync returned from %2, which was the leader and so asked no other server.</source>
-        <translation>%1 的 sync 由 %2 返回，它是 leader，所以没有询问别的服务器。</translation>
+        <translation>%2 自己就是 leader，所以没有询问其他服务器就应答了 %1 的 sync。</translation>
     </message>
     <message>
         <source>%1&apos;s reply was out of date, because its own tree lacked the latest write.</source>
-        <translation>%1 的应答已经过时，因为它自己的树缺少最新的写入。</translation>
+        <translation>%1 返回的是旧值，因为本地还没有最新的数据。</translation>
     </message>
     <message>
         <source>%1&apos;s request was rejected, because the parent of %2 did not exist.</source>
@@ -31617,11 +31645,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s watch told it of the change.</source>
-        <translation>%1 的监听把这次变化告诉了它。</translation>
+        <translation>%1 通过监听得知了这次变化。</translation>
     </message>
     <message>
         <source>%1&apos;s watches told it of the change.</source>
-        <translation>%1 的几个监听把这次变化告诉了它。</translation>
+        <translation>%1 通过多个监听得知了这次变化。</translation>
     </message>
     <message>
         <source>%1 was not notified again, because a watch fires only once.</source>
@@ -31637,27 +31665,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The write is final, because a quorum has saved it: %2.</source>
-        <translation>写入已成定局，因为过半服务器保存了它：%2。</translation>
+        <translation>过半服务器（%2）已保存，写入正式生效。</translation>
     </message>
     <message>
         <source>The write was final once %1 had saved it: %3 of %4 servers are a quorum.</source>
-        <translation>%1 保存之后，写入就成了定局：%4 台服务器中的 %3 台已经过半。</translation>
+        <translation>%1 保存之后，写入就正式生效了：%4 台服务器中的 %3 台已经过半。</translation>
     </message>
     <message>
         <source>The write is final, but %2 got no reply.</source>
-        <translation>写入已成定局，但 %2 没有收到应答。</translation>
+        <translation>写入已正式生效，但 %2 没有收到应答。</translation>
     </message>
     <message>
         <source>The write survived, because %2 had it and won the election.</source>
-        <translation>这次写入保留了下来，因为 %2 有它，并且赢得了选举。</translation>
+        <translation>这次写入保留了下来，因为当选的 %2 保存过它。</translation>
     </message>
     <message>
         <source>The write survived: it was already final, and %2 had it.</source>
-        <translation>这次写入保留了下来：它早已成定局，而且 %2 有它。</translation>
+        <translation>这次写入保留了下来：它早已生效，%2 也保存过。</translation>
     </message>
     <message>
         <source>The write was lost, because %2 won the election without it.</source>
-        <translation>这次写入丢失了，因为赢得选举的 %2 没有它。</translation>
+        <translation>这次写入丢失了，因为当选的 %2 没有保存过它。</translation>
     </message>
     <message>
         <source>The write was lost in a crash before any disk had it.</source>
@@ -31665,7 +31693,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The write is undecided: it survives only if the next leader has it.</source>
-        <translation>这次写入还没有定论：只有下一任 leader 有它，它才会保留。</translation>
+        <translation>这次写入的去留还没有定论：下一任 leader 保存过，它才会保留。</translation>
     </message>
     <message>
         <source>The write is stuck, because too few servers have saved it (%2 so far, %3 needed).</source>
@@ -31705,23 +31733,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 joined the leader, %2.</source>
-        <translation>%1 加入了 leader %2。</translation>
+        <translation>%1 开始跟随 leader %2。</translation>
     </message>
     <message>
         <source>%1 joined %2 and got the missing writes.</source>
-        <translation>%1 加入了 %2，并补上了缺少的写入。</translation>
+        <translation>%1 开始跟随 %2，并补齐了数据。</translation>
     </message>
     <message>
         <source>%1 joined %2 and got a copy of all its znodes.</source>
-        <translation>%1 加入了 %2，并复制了它的全部 znode。</translation>
+        <translation>%1 开始跟随 %2，并复制了全部 znode。</translation>
     </message>
     <message>
         <source>%1 joined %2 with nothing saved, and got a copy of all its znodes.</source>
-        <translation>%1 没有保存任何数据，加入 %2 后复制了它的全部 znode。</translation>
+        <translation>%1 本地没有任何数据，所以跟随 %2 时复制了全部 znode。</translation>
     </message>
     <message>
         <source>%1 joined %2 and dropped the writes that %2 did not have.</source>
-        <translation>%1 加入了 %2，并丢弃了 %2 没有的写入。</translation>
+        <translation>%1 开始跟随 %2，并丢弃了 %2 没有的写入。</translation>
     </message>
     <message>
         <source>%1 came back before a timeout ran out, and still had %2 as the leader.</source>
@@ -31737,11 +31765,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Saving a write on %1 now takes %2, and the fastest quorum of disks needs %3.</source>
-        <translation>%1 保存一次写入现在需要 %2，最快的过半磁盘需要 %3。</translation>
+        <translation>%1 现在保存一次写入要 %2；过半服务器保存完最快要 %3。</translation>
     </message>
     <message>
         <source>%1 must save it on disk first.</source>
-        <translation>%1 必须先把它保存到磁盘。</translation>
+        <translation>%1 必须先把这次写入保存到磁盘。</translation>
     </message>
     <message>
         <source>%1 still has its data on disk, but nothing restarts it automatically.</source>
@@ -31749,11 +31777,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Of the servers that took part in the election, %1 had the newest history, newer than %2&apos;s.</source>
-        <translation>参加选举的服务器中，%1 的历史最新，比 %2 的新。</translation>
+        <translation>参加选举的服务器中，%1 的数据最新，胜过了 %2。</translation>
     </message>
     <message>
         <source>In the election, %1 ranked above %2 because its history was newer.</source>
-        <translation>选举中，%1 的历史更新，所以排在 %2 前面。</translation>
+        <translation>选举时，%1 的数据比 %2 新，所以 %1 胜出。</translation>
     </message>
     <message>
         <source>%1 became the leader.</source>
@@ -31761,11 +31789,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked a newer committed write.</source>
-        <translation>%1 用自己的树应答，而这棵树缺少一个更新的已提交写入。</translation>
+        <translation>%1 直接读本地数据，而本地还缺少较新的已提交写入。</translation>
     </message>
     <message>
         <source>A newer write was committed before %1 had applied it, and reads do not wait for that.</source>
-        <translation>一个更新的写入已经提交，但 %1 还没有应用它，而读取不会等待。</translation>
+        <translation>较新的写入已经提交，但 %1 当时还没有应用，而读请求不会等待。</translation>
     </message>
     <message>
         <source>%1 has not heard yet that the write is committed.</source>
@@ -31773,11 +31801,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s tree lacks a write that changed %2.</source>
-        <translation>%1 的树缺少一个修改了 %2 的写入。</translation>
+        <translation>有一次写入修改了 %2，但 %1 上还没有。</translation>
     </message>
     <message>
         <source>%1 replied after it had applied the write itself.</source>
-        <translation>%1 自己应用了这次写入之后才应答。</translation>
+        <translation>%1 在本地应用了这次写入之后才应答。</translation>
     </message>
     <message>
         <source>%1 had created %2 earlier.</source>
@@ -31809,23 +31837,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why does %1&apos;s tree lack a write?</source>
-        <translation>为什么 %1 的树缺少一个写入？</translation>
+        <translation>为什么 %1 上缺少一次写入？</translation>
     </message>
     <message>
         <source>%2 were equally up to date, so %1 won by its higher number.</source>
-        <translation>%2 的数据一样新，所以编号更大的 %1 获胜。</translation>
+        <translation>%2 的数据一样新，%1 的编号最大，因此当选。</translation>
     </message>
     <message>
         <source>In the election, %1 and %2 had the same history, so the higher number won.</source>
-        <translation>选举中，%1 和 %2 的历史一样新，所以编号更大的获胜。</translation>
+        <translation>选举时，%1 和 %2 的数据一样新，所以编号大的胜出。</translation>
     </message>
     <message>
         <source>%2, winning a tie with %1 by its higher number.</source>
-        <translation>%2，它与 %1 的历史一样新，但编号更大。</translation>
+        <translation>%2，凭更大的编号胜过了数据一样新的 %1。</translation>
     </message>
     <message>
         <source>%1 cannot connect, because no server within its reach is serving clients.</source>
-        <translation>%1 无法连接：它连不上任何能提供服务的服务器。</translation>
+        <translation>%1 无法连接：能访问到的服务器都不提供服务。</translation>
     </message>
     <message>
         <source>Ending %1&apos;s session is a write, so it has to wait until writes are possible.</source>
@@ -31845,47 +31873,47 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The read waited %3 behind %1&apos;s own request, because a session&apos;s requests keep their order.</source>
-        <translation>这次读取在 %1 自己的请求后面等了 %3，因为一个会话的请求保持先后顺序。</translation>
+        <translation>这次读取排在 %1 自己的请求后面等了 %3，因为同一会话的请求按顺序处理。</translation>
     </message>
     <message>
         <source>%2 heard nothing from %1 for the session timeout of %3, so it expired the session.</source>
-        <translation>%2 在 %3 的会话超时时间内没有收到 %1 的任何消息，于是让会话过期。</translation>
+        <translation>%2 在会话超时时间（%3）内没收到 %1 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>Every running server has now logged and applied the writes up to %1.</source>
-        <translation>每台运行中的服务器都已记录并应用了 %1 及之前的写入。</translation>
+        <translation>运行中的服务器都已把 %1 及之前的事务写入日志并应用。</translation>
     </message>
     <message>
         <source>%1 joined %2 and discarded writes that a quorum had logged, starting with %3.</source>
-        <translation>%1 加入了 %2，并丢弃了过半服务器曾写入日志的写入，从 %3 开始。</translation>
+        <translation>%1 开始跟随 %2，并丢弃了 %3 及之后的事务，而这些事务曾写入过半服务器的日志。</translation>
     </message>
     <message>
         <source>%1 lost its place in line for %2, and now waits behind %3.</source>
-        <translation>%1 失去了它在 %2 的排队位置，现在排在 %3 之后。</translation>
+        <translation>%1 在 %2 原来的排位已失效，现在排在 %3 之后。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 were lost, because %3 won the election without them.</source>
-        <translation>写入 %1 到 %2 丢失了，因为当选的 %3 没有这些写入。</translation>
+        <translation>事务 %1 到 %2 丢失了，因为当选的 %3 没有这些事务。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 survived, because %3 had them and won the election.</source>
-        <translation>写入 %1 到 %2 保留了下来，因为 %3 有这些写入并且当选了。</translation>
+        <translation>事务 %1 到 %2 保留了下来，因为当选的 %3 有这些事务。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 survived: they were already committed, and %3 had them.</source>
-        <translation>写入 %1 到 %2 保留了下来：它们已经提交，而且 %3 有这些写入。</translation>
+        <translation>事务 %1 到 %2 保留了下来：它们早已提交，%3 的日志里也有。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 are undecided: each survives only if the next leader has it.</source>
-        <translation>写入 %1 到 %2 还没有定论：只有下一任 leader 有的那些才会保留下来。</translation>
+        <translation>事务 %1 到 %2 的去留还没有定论：下一任 leader 的日志里有的，才会保留。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 were committed, but %3 got no replies.</source>
-        <translation>写入 %1 到 %2 已提交，但 %3 没有收到应答。</translation>
+        <translation>事务 %1 到 %2 已提交，但 %3 没有收到应答。</translation>
     </message>
     <message>
         <source>%3; %1 had a newer zxid, %2, but an older epoch, and the epoch counts first.</source>
-        <translation>%3；%1 的 zxid 更大，是 %2，但它的 epoch 较旧，而 epoch 优先比较。</translation>
+        <translation>%3；%1 的 zxid（%2）虽然更大，但 epoch 较小，而选票先比 epoch。</translation>
     </message>
     <message>
         <source>%2, because %1 had lost the data on its disk.</source>
@@ -31905,7 +31933,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 is already committed in the starting state.</source>
-        <translation>写入 %1 在初始状态中就已提交。</translation>
+        <translation>事务 %1 在初始状态中就已提交。</translation>
     </message>
     <message>
         <source>That is part of the starting state.</source>
@@ -31913,19 +31941,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 are running, but they are observers, which do not count toward a quorum.</source>
-        <translation>%1 在运行，但它们是 observer，不计入过半。</translation>
+        <translation>%1 虽在运行，但只是 observer，不计入过半。</translation>
     </message>
     <message>
         <source>%1 is running, but it is an observer, which does not count toward a quorum.</source>
-        <translation>%1 在运行，但它是 observer，不计入过半。</translation>
+        <translation>%1 虽在运行，但只是 observer，不计入过半。</translation>
     </message>
     <message>
         <source>Before version 3.5, ZooKeeper sent TRUNC and then the missing writes here, as many books describe.</source>
-        <translation>在 3.5 版之前，ZooKeeper 在这里先发送 TRUNC，再发送缺少的写入，很多书讲的就是那种做法。</translation>
+        <translation>3.5 版之前，ZooKeeper 在这种情况下先发 TRUNC，再补发缺少的事务，很多书讲的就是这种做法。</translation>
     </message>
     <message>
         <source>%1 had been deleted, and write %2 created it again, so its version started over at 0.</source>
-        <translation>%1 曾被删除，写入 %2 又重新创建了它，所以它的版本号从 0 重新开始。</translation>
+        <translation>%1 曾被删除，后来由事务 %2 重新创建，所以版本号从 0 重新开始。</translation>
     </message>
     <message>
         <source>%3, but it had to wait %2 for %1&apos;s session to expire.</source>
@@ -31976,15 +32004,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>all three servers</source>
-        <translation>全部三台服务器</translation>
+        <translation>所有服务器</translation>
     </message>
     <message>
         <source>all four servers</source>
-        <translation>全部四台服务器</translation>
+        <translation>所有服务器</translation>
     </message>
     <message>
         <source>all five servers</source>
-        <translation>全部五台服务器</translation>
+        <translation>所有服务器</translation>
     </message>
     <message>
         <source>all %1 servers</source>
@@ -31996,11 +32024,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>%1, and %2</source>
-        <translation>%1 和 %2</translation>
+        <translation>%1、%2</translation>
     </message>
     <message>
         <source>%1 Rule disabled: %2</source>
@@ -32311,7 +32339,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Crash %1</source>
-        <translation>使 %1 崩溃</translation>
+        <translation>让 %1 崩溃</translation>
     </message>
     <message>
         <source>Restart %1</source>
@@ -32540,7 +32568,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 of %2 woken</source>
-        <translation>%1 / %2 个</translation>
+        <translation>唤醒 %1 个，共 %2 个</translation>
     </message>
     <message>
         <source>this lock</source>
@@ -32850,7 +32878,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Heal the partition</source>
-        <translation>恢复分区的网络</translation>
+        <translation>恢复网络</translation>
     </message>
     <message numerus="yes">
         <source>%n packets</source>
@@ -32954,7 +32982,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 · waits for Play</source>
-        <translation>%1 · 等待播放</translation>
+        <translation>%1（已暂停）</translation>
     </message>
     <message>
         <source>Playing</source>
@@ -32966,11 +32994,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Countdown waits for Play</source>
-        <translation>倒计时在等待播放</translation>
+        <translation>已暂停，播放后继续计时</translation>
     </message>
     <message>
         <source>Waiting for Play</source>
-        <translation>等待播放</translation>
+        <translation>播放后继续计时</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -33780,7 +33808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>serves no clients</source>
-        <translation>不服务客户端</translation>
+        <translation>不对外服务</translation>
     </message>
     <message>
         <source>closed</source>
@@ -33880,7 +33908,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Sync</source>
-        <translation>sync</translation>
+        <translation>同步</translation>
     </message>
     <message>
         <source>itself</source>
@@ -33916,7 +33944,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>local read: %1 answered from its own tree</source>
-        <translation>本地读取：%1 用自己的数据树应答</translation>
+        <translation>本地读取：%1 直接用本地数据应答</translation>
     </message>
     <message>
         <source>sent to %1 and forwarded to %2</source>
@@ -33958,7 +33986,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>expires in %1</source>
-        <translation>%1后过期</translation>
+        <translation>%1 后过期</translation>
     </message>
     <message>
         <source>no link to %1</source>
@@ -34086,7 +34114,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>leads epoch %1</source>
-        <translation>领导 epoch %1</translation>
+        <translation>成为 epoch %1 的 leader</translation>
     </message>
     <message>
         <source>%1: not sent yet</source>
@@ -34642,7 +34670,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A standalone server holds no election.</source>
-        <translation>单机模式的服务器不举行选举。</translation>
+        <translation>单机模式的服务器不进行选举。</translation>
     </message>
     <message>
         <source>got %1</source>
@@ -35132,7 +35160,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>When a table uses one of your earlier answers, it refers to the answer by its label, such as &lt;i&gt;e1&lt;/i&gt;.</source>
-        <translation>表格用到你前面的答案时，以该空的代号表示，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
+        <translation>表格用到你前面的答案时，会写出那个空的代号，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
     </message>
     <message>
         <source>A leader counts its own ACK and stops counting once it commits. Skip any cell with a dash: that answer depends on timing.</source>
@@ -35172,7 +35200,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The values marked “given” cannot be derived from this table. They depend on which packets arrived in time.</source>
-        <translation>已给出的值无法从本表推出：它取决于哪些数据包及时到达。</translation>
+        <translation>标有“已给出”的值无法从本表推出，它们取决于哪些数据包及时到达。</translation>
     </message>
     <message>
         <source>a client</source>
@@ -35200,7 +35228,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 %2, by %3</source>
-        <translation>%3 的 %1 %2</translation>
+        <translation>%3 的请求 %1 %2</translation>
     </message>
     <message>
         <source>Proposed at</source>
@@ -35224,7 +35252,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1, proposed by the winner of election %2</source>
-        <translation>%1，由第 %2 次选举的 leader 提议</translation>
+        <translation>%1，由第 %2 次选举的当选者提议</translation>
     </message>
     <message>
         <source>%1, not committed</source>
@@ -35248,7 +35276,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The lesson does not provide an explanation.</source>
-        <translation>课程没有给出。</translation>
+        <translation>本课没有给出解释。</translation>
     </message>
     <message>
         <source>Fill in everything above before you continue.</source>
@@ -35256,7 +35284,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In this run, we also choose which packet arrives next. Not all of those choices are listed.</source>
-        <translation>我们还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
+        <translation>这次运行还指定了数据包的到达顺序，这些步骤没有全部列出。</translation>
     </message>
     <message>
         <source>a broken snapshot at %1</source>
@@ -35284,7 +35312,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Cover everything below the next dashed line, because it gives away answers.</source>
-        <translation>请遮住下一条虚线以下的内容，因为它会透露答案。</translation>
+        <translation>下一条虚线以下的内容会透露答案，请先遮住。</translation>
     </message>
 </context>
 <context>
@@ -37519,11 +37547,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>What would change that</source>
-        <translation>怎样才能改变</translation>
+        <translation>可以怎么做</translation>
     </message>
     <message>
         <source>This leaves out the actions that come later in this run.</source>
-        <translation>这里没有计入本次运行后面的操作。</translation>
+        <translation>以上预测不含后续操作。</translation>
     </message>
     <message>
         <source>Explanations are hidden until the open question is answered.</source>
@@ -37539,7 +37567,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Write %1</source>
-        <translation>写入 %1</translation>
+        <translation>事务 %1</translation>
     </message>
     <message>
         <source>Servers</source>
@@ -37555,15 +37583,15 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Also still there: %1.</source>
-        <translation>同样还在的有：%1。</translation>
+        <translation>同样保留下来的还有：%1。</translation>
     </message>
     <message>
         <source>What happened to write %1</source>
-        <translation>写入 %1 的经过</translation>
+        <translation>事务 %1 的经过</translation>
     </message>
     <message>
         <source>What happened to %1</source>
-        <translation>%1 的经过</translation>
+        <translation>%1 经历了什么</translation>
     </message>
     <message>
         <source>%1 (%2 more like this)</source>
@@ -37594,7 +37622,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>ZabLab has detached, because its history is full. Save what was seen, and attach again.</source>
-        <translation>历史已满，ZabLab 已断开。请保存观察记录，然后重新连接。</translation>
+        <translation>观察记录已满，ZabLab 已断开。请先保存，然后重新连接。</translation>
     </message>
     <message>
         <source>Connecting…</source>
@@ -37680,7 +37708,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Back to your run</source>
-        <translation>回到你的运行</translation>
+        <translation>回到我的实验</translation>
     </message>
     <message>
         <source>Rename this branch…</source>
@@ -37732,11 +37760,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>With a release&apos;s bugs</source>
-        <translation>带上某个版本的缺陷</translation>
+        <translation>重现某个版本的缺陷</translation>
     </message>
     <message>
         <source>With a different number of servers</source>
-        <translation>换一个服务器数量</translation>
+        <translation>改变服务器数量</translation>
     </message>
     <message>
         <source>With the fault 2 ms later</source>
@@ -37974,7 +38002,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Race, both expecting version %1</source>
-        <translation>竞争，双方都期望版本 %1</translation>
+        <translation>并发写，双方都期望版本 %1</translation>
     </message>
     <message>
         <source>Why?</source>
@@ -38055,7 +38083,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Copy the share codes of my wins</source>
-        <translation>复制我所有成功的分享码</translation>
+        <translation>复制所有已过关的分享码</translation>
     </message>
     <message>
         <source>Share codes copied: %1</source>
@@ -38066,7 +38094,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <name>zab::ChaosPage</name>
     <message>
         <source>Each seed produces a run in which anything can fail: packets, links, servers, disks, or clocks. At the end, a quorum is restored, and the ensemble must recover.</source>
-        <translation>每个种子是一次什么都会出故障的运行：数据包、链路、服务器、磁盘、时钟。最后恢复过半服务器，它们必须重新提供服务。</translation>
+        <translation>每个种子生成一次运行，其中数据包、链路、服务器、磁盘和时钟都可能出故障。最后恢复过半服务器，集群必须重新提供服务。</translation>
     </message>
     <message>
         <source>Seeds from</source>
@@ -38094,11 +38122,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Seconds per run</source>
-        <translation>每次秒数</translation>
+        <translation>每次运行的秒数</translation>
     </message>
     <message>
         <source>Length of the fault period before a quorum is restored, in virtual seconds</source>
-        <translation>恢复过半服务器之前，出故障的虚拟秒数</translation>
+        <translation>故障持续多少虚拟秒后，恢复过半服务器</translation>
     </message>
     <message>
         <source>Requests per second</source>
@@ -38220,7 +38248,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>You can enter any script command, for example:</source>
-        <translation>脚本能做的都可以，例如：</translation>
+        <translation>可以输入任何脚本命令，例如：</translation>
     </message>
     <message>
         <source>Internal simulator error: %1</source>
@@ -38354,7 +38382,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Open the demo at the violation</source>
-        <translation>在违反性质处打开它的演示</translation>
+        <translation>打开演示并跳到违规处</translation>
     </message>
     <message>
         <source>State</source>
@@ -38394,7 +38422,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Nothing is known about this up to here.</source>
-        <translation>到此刻为止，没有与它有关的信息。</translation>
+        <translation>到此刻为止还没有相关信息。</translation>
     </message>
     <message>
         <source>Ensemble</source>
@@ -38784,15 +38812,15 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Type 9, 2.9 or 0x200000009. A list such as 5.2 6.2 gives the last write of each epoch.</source>
-        <translation>输入 9、2.9 或 0x200000009。5.2 6.2 这样的列表给出每个 epoch 的最后一个写操作。</translation>
+        <translation>输入 9、2.9 或 0x200000009。5.2 6.2 这样的列表给出每个 epoch 的最后一个事务。</translation>
     </message>
     <message>
         <source>%1&apos;s last applied write</source>
-        <translation>%1 最后应用的写操作</translation>
+        <translation>%1 最后应用的事务</translation>
     </message>
     <message>
         <source>The last write that this server knows to be committed, and has in its tree</source>
-        <translation>这台服务器已知提交、并已写入树中的最后一个写操作</translation>
+        <translation>这台服务器已知提交、并已写入树中的最后一个事务</translation>
     </message>
     <message>
         <source>%1&apos;s state</source>
@@ -38913,7 +38941,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <name>zab::ExplorePage</name>
     <message>
         <source>Start with</source>
-        <translation>开始于</translation>
+        <translation>起始状态</translation>
     </message>
     <message>
         <source>Search order</source>
@@ -38929,11 +38957,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>breadth-first: finds the shortest failing run</source>
-        <translation>广度优先：最短的违反</translation>
+        <translation>广度优先：找到最短的反例</translation>
     </message>
     <message>
         <source>depth-first: finds a violation sooner</source>
-        <translation>深度优先：更快找到某个违反</translation>
+        <translation>深度优先：更快找到反例</translation>
     </message>
     <message>
         <source>Servers</source>
@@ -39009,7 +39037,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Number of server crashes per run. Each is tried with and without losing unsynced writes</source>
-        <translation>一次运行中多少台服务器崩溃，尚未落盘的内容可能丢失，也可能不丢</translation>
+        <translation>每次运行中服务器崩溃的次数；未落盘的数据丢与不丢，两种情况都会尝试</translation>
     </message>
     <message>
         <source>Number of crashed servers that restart per run</source>
@@ -39017,7 +39045,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Number of timers (such as ping timers) that expire per run, not counting the usual election timers</source>
-        <translation>一次运行中多少个不属于每次选举的定时器到期，例如 ping 的定时器</translation>
+        <translation>每次运行中定时器（如 ping 定时器）到期的次数，不含常规的选举定时器</translation>
     </message>
     <message>
         <source>Number of times per run that a link is cut or a server is cut off</source>
@@ -39025,7 +39053,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Number of times per run that all links are healed</source>
-        <translation>一次运行中多少次把切断的全部接通</translation>
+        <translation>每次运行中恢复全部链路的次数</translation>
     </message>
     <message>
         <source>Number of packets dropped per run. A drop also breaks the connection</source>
@@ -39052,7 +39080,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Choose a folder for the website</source>
-        <translation>网站的文件夹</translation>
+        <translation>选择网站的保存位置</translation>
     </message>
     <message>
         <source>Export as</source>
@@ -39339,7 +39367,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>You changed the past, so any replies that real clients received after that point were never sent in this branch. Restart any client that the servers now reject.</source>
-        <translation>你改变了过去。真实客户端在那个时间点之后得到的应答，在这个分支中并未发生。被服务器拒绝的客户端需要重启。</translation>
+        <translation>你修改了之前的操作。真实客户端在那个时间点之后收到的应答，在这个分支中并不存在。被服务器拒绝的客户端需要重启。</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -39702,11 +39730,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <name>zab::HuntDialog</name>
     <message>
         <source>none (unmodified protocol)</source>
-        <translation>无：协议原样</translation>
+        <translation>无（协议保持原样）</translation>
     </message>
     <message>
         <source>Find a violation</source>
-        <translation>寻找违反性质的运行</translation>
+        <translation>查找反例</translation>
     </message>
     <message>
         <source>Chaos testing</source>
@@ -39730,7 +39758,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Violations found</source>
-        <translation>找到的违反</translation>
+        <translation>找到的反例</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -39831,11 +39859,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>is the leader, or has just been elected; shown with a crown</source>
-        <translation>正在领导，或已当选即将领导；带皇冠</translation>
+        <translation>是 leader，或刚刚当选；带皇冠标记</translation>
     </message>
     <message>
         <source>receives committed writes but does not vote</source>
-        <translation>只学习已提交的事务，没有投票权</translation>
+        <translation>只接收已提交的事务，没有投票权</translation>
     </message>
     <message>
         <source>Packets (the arrow shows the direction)</source>
@@ -39939,7 +39967,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>a new leader is established</source>
-        <translation>leader 正式就任</translation>
+        <translation>leader 正式上任</translation>
     </message>
     <message>
         <source>a caption or question in the lesson</source>
@@ -40179,7 +40207,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>In this run, the answer is “%1”. Different network delays do not change it.</source>
-        <translation>运行给出的答案：“%1”。延迟不同时也是如此。</translation>
+        <translation>在这次运行中，答案是“%1”。改变网络延迟也不影响结果。</translation>
     </message>
     <message>
         <source>Create a lesson</source>
@@ -40380,7 +40408,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>%1 has won the election and is synchronizing its followers.</source>
-        <translation>%1 赢得了选举，正在同步它的 follower。</translation>
+        <translation>%1 赢得了选举，正在向 follower 同步数据。</translation>
     </message>
     <message>
         <source>There is no leader, so the servers are electing one.</source>
@@ -40745,19 +40773,19 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>%1 preferred %2 to %3. Their data was the same, so the larger id won.</source>
-        <translation>%1 选了 %2 而不是 %3：两者的数据相同，所以 myid 大的胜出。</translation>
+        <translation>%2 与 %3 的数据一样新，%1 投给 myid 更大的 %2。</translation>
     </message>
     <message>
         <source>%1 preferred %2 to %3, because %2 had the newer history.</source>
-        <translation>%1 选了 %2 而不是 %3，因为 %2 的历史更新。</translation>
+        <translation>%2 的数据比 %3 新，所以 %1 投给 %2。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree.</source>
-        <translation>%1 用自己的数据树作了应答。</translation>
+        <translation>%1 直接用本地数据应答。</translation>
     </message>
     <message>
         <source>%1 brought %2 up to date.</source>
-        <translation>%1 让 %2 追上了进度。</translation>
+        <translation>%1 帮 %2 补齐了数据。</translation>
     </message>
     <message>
         <source>%1 told %2 to drop the writes that %1 did not have.</source>
@@ -40788,7 +40816,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>End this plan</source>
-        <translation>结束本方案</translation>
+        <translation>结束授课计划</translation>
     </message>
     <message>
         <source>Save a copy of the lesson</source>
@@ -41112,7 +41140,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <name>zab::PropertyPanel</name>
     <message>
         <source>Go to violation</source>
-        <translation>转到违反时刻</translation>
+        <translation>跳到违规处</translation>
     </message>
     <message>
         <source>Goes to the point where the selected property was violated (Enter)</source>
@@ -41120,7 +41148,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Properties checked in this run</source>
-        <translation>运行的性质</translation>
+        <translation>本次运行检查的性质</translation>
     </message>
 </context>
 <context>
@@ -41228,7 +41256,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>%1 writes to the resource as if it were still connected</source>
-        <translation>%1 当作仍然连接着，照样写资源</translation>
+        <translation>%1 不顾连接已断，照样写资源</translation>
     </message>
     <message>
         <source>%1 adds an item…</source>
@@ -41256,7 +41284,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Crash %1</source>
-        <translation>%1 崩溃</translation>
+        <translation>让 %1 崩溃</translation>
     </message>
     <message>
         <source>Freeze %1 (like a long GC pause)</source>
@@ -41288,7 +41316,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>The selected item is not part of a lock or any other recipe.</source>
-        <translation>它不属于锁或其他典型应用。</translation>
+        <translation>所选对象不属于锁或其他典型应用。</translation>
     </message>
     <message>
         <source>Show turns and costs</source>
@@ -41296,7 +41324,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Compare handovers with a herd</source>
-        <translation>与惊群方式比较锁的交接</translation>
+        <translation>对比羊群效应</translation>
     </message>
     <message>
         <source>Client actions</source>
@@ -41351,7 +41379,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>the previous client</source>
-        <translation>它的前一个</translation>
+        <translation>前一个客户端</translation>
     </message>
     <message>
         <source>the holder (naive)</source>
@@ -41359,11 +41387,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Curator style</source>
-        <translation>与 Curator 的相同</translation>
+        <translation>Curator 风格</translation>
     </message>
     <message>
         <source>kazoo style</source>
-        <translation>与 kazoo 的相同</translation>
+        <translation>kazoo 风格</translation>
     </message>
     <message>
         <source> ms</source>
@@ -41494,11 +41522,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>by a new client</source>
-        <translation>由新客户端</translation>
+        <translation>用新客户端</translation>
     </message>
     <message>
         <source>by %1</source>
-        <translation>由 %1</translation>
+        <translation>用 %1</translation>
     </message>
     <message>
         <source>Persistent</source>
@@ -41758,11 +41786,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <name>zab::SealList</name>
     <message>
         <source>Protocol rules. Select a rule to disable it</source>
-        <translation>协议的规则；勾选：关闭</translation>
+        <translation>协议规则，勾选即关闭</translation>
     </message>
     <message>
         <source>This rule protects %1: %2</source>
-        <translation>它保护 %1：%2</translation>
+        <translation>这条规则保障 %1：%2</translation>
     </message>
     <message>
         <source>If disabled: %1
@@ -41962,11 +41990,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Crash %1</source>
-        <translation>使 %1 崩溃</translation>
+        <translation>让 %1 崩溃</translation>
     </message>
     <message>
         <source>Crash %1, keep unsynced writes</source>
-        <translation>使 %1 崩溃，保留未 fsync 的写入</translation>
+        <translation>让 %1 崩溃，保留未 fsync 的写入</translation>
     </message>
     <message>
         <source>Unsynced writes survive the crash</source>
@@ -41990,7 +42018,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Disk fsync time</source>
-        <translation>磁盘：一次 fsync 耗时</translation>
+        <translation>fsync 耗时</translation>
     </message>
     <message>
         <source>%1 ms</source>
@@ -42030,7 +42058,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>One-way latency (ms):</source>
-        <translation>单向毫秒数：</translation>
+        <translation>单向延迟（ms）：</translation>
     </message>
     <message>
         <source>Packet loss</source>
@@ -42062,7 +42090,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Crash the client</source>
-        <translation>使客户端崩溃</translation>
+        <translation>让客户端崩溃</translation>
     </message>
     <message>
         <source>Partition: draw a line</source>
@@ -42094,11 +42122,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Freeze it (like a long GC pause)</source>
-        <translation>冻结它，就像一次长时间的垃圾回收</translation>
+        <translation>冻结（相当于长时间的 GC 停顿）</translation>
     </message>
     <message>
         <source>If the client stays frozen past its session timeout, it loses its session without realizing it</source>
-        <translation>冻结超过超时时间，它会失去会话而不自知</translation>
+        <translation>冻结时间超过会话超时后，客户端会失去会话而不自知</translation>
     </message>
     <message>
         <source>The session ends immediately, and its ephemeral znodes are deleted</source>
@@ -42106,19 +42134,19 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>The client&apos;s connection closes, but its ephemeral znodes remain until its session expires</source>
-        <translation>它的连接随之断开；会话在服务器上保留到过期，它的临时节点也是</translation>
+        <translation>客户端的连接会断开，但临时节点要等会话过期才删除</translation>
     </message>
     <message>
         <source>If the chosen server is cut off from another server, the client cannot reach that server either</source>
-        <translation>切断这台服务器与另一台的链路，客户端也就到不了另一台</translation>
+        <translation>所选服务器与另一台服务器不通时，客户端也连不上那一台</translation>
     </message>
     <message>
         <source>Show its role in the recipe</source>
-        <translation>它在典型应用中的角色</translation>
+        <translation>查看它在典型应用中的角色</translation>
     </message>
     <message>
         <source>Goes to the waiting client that owns this request, transaction, or znode</source>
-        <translation>到发出这个请求、事务或拥有这个 znode 的等待者</translation>
+        <translation>转到与这个请求、事务或 znode 相关、正在等待的客户端</translation>
     </message>
     <message>
         <source>Files on disk</source>
@@ -42178,7 +42206,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Neither side is notified: the client and the servers just stop hearing from each other</source>
-        <translation>没有谁得到通知：客户端和服务器只发觉对方没有了消息</translation>
+        <translation>双方都不会收到通知，只是彼此没了消息</translation>
     </message>
     <message>
         <source>Heal its network connection</source>
@@ -42186,7 +42214,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Crash the server before you delete or replace its files</source>
-        <translation>先让它崩溃：之后才能删除或替换它的文件</translation>
+        <translation>先让服务器崩溃，才能删除或替换它的文件</translation>
     </message>
     <message>
         <source>Deliver first</source>
@@ -42202,7 +42230,7 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>The client resumes where it left off, unaware that time has passed</source>
-        <translation>它从原处继续，不知道时间已经过去</translation>
+        <translation>客户端从暂停处继续，不知道时间已经过去</translation>
     </message>
     <message>
         <source>Slow request processing</source>
@@ -42210,11 +42238,11 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
     <message>
         <source>Time to check a write (as leader)</source>
-        <translation>作为 leader，检查一次写入需要</translation>
+        <translation>校验一次写入的耗时（担任 leader 时）</translation>
     </message>
     <message>
         <source>Time to apply a write</source>
-        <translation>应用一次写入需要</translation>
+        <translation>应用一次写入的耗时</translation>
     </message>
     <message>
         <source>Show its threads and watches</source>
@@ -42703,7 +42731,7 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     </message>
     <message>
         <source>Server whose tree is shown</source>
-        <translation>显示谁的树</translation>
+        <translation>显示哪台服务器的数据树</translation>
     </message>
     <message>
         <source>Znode tree</source>
@@ -42730,7 +42758,7 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     <name>zab::WinDrawer</name>
     <message>
         <source>Why you won</source>
-        <translation>获胜的原因</translation>
+        <translation>为什么过关</translation>
     </message>
     <message>
         <source>Your moves</source>
@@ -42746,7 +42774,7 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     </message>
     <message>
         <source>This is how things were when you won.</source>
-        <translation>下面是你获胜时的情况。</translation>
+        <translation>下面是你过关时的情况。</translation>
     </message>
     <message>
         <source>What happened</source>
@@ -42757,7 +42785,7 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     <name>zab::WorksheetAction</name>
     <message>
         <source>Save worksheet and answer key</source>
-        <translation>保存练习，答案存在它旁边</translation>
+        <translation>保存练习题和答案</translation>
     </message>
     <message>
         <source>PDF (*.pdf)</source>

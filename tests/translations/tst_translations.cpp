@@ -171,6 +171,10 @@ private slots:
             {" — ", "the Chinese dash is ——"},
             {" watch(es)?( |，|。|：|$)", "a watch is 监听"},
             {"\\bwatcher\\b", "Watcher, as in Java"},
+            {"写入 \\d+\\.\\d|(提交|应用|确认)了?写入 %", "a write with its zxid is 事务"},
+            {"用 (%\\d|DIFF|TRUNC|SNAP) 同步 (%|S\\d)", "向 says which way the data moves"},
+            {"上一次 fsync", "上一次 reads as the previous one"},
+            {"请选出|遇到问题时", "ask the question, and write 答题时"},
             {"(?!·)\\p{Han} +(?!·)\\p{Han}", "no blank between Chinese words"},  // · is Han from Unicode 16 on
             {"\\p{Han}[,;:?!]|\\p{Han}\\.(\\s|$)", "a Chinese mark behind a Chinese word"},
             {"[，。；：？！、（] | [，。；：？！、）]", "no blank beside a Chinese mark"},

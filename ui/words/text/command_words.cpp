@@ -122,17 +122,20 @@ struct Sentence {
     QString operator()(const ForceTimeout& c) const {
         return CommandText::tr("%1 was forced to time out.").arg(actorText(c.server, ids));
     }
+    QString diskOwner(ServerId server) const {
+        return server ? actorText(server, ids) : CommandText::tr("every server");
+    }
     QString operator()(const SetFsync& c) const {
-        return (c.part == DiskPart::DataDir
-                    ? CommandText::tr("Writing an epoch or a snapshot was set to take %2 on %1.")
-                    : CommandText::tr("An fsync on %1 was set to take %2."))
-            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"), durationText(c.latency));
+        return sentenceWith(c.part == DiskPart::DataDir
+                                ? CommandText::tr("Writing an epoch or a snapshot was set to take %2 on %1.")
+                                : CommandText::tr("An fsync on %1 was set to take %2."),
+                            {diskOwner(c.server), durationText(c.latency)});
     }
     QString operator()(const SetLying& c) const {
-        return (c.lies
-                    ? CommandText::tr("%1's disk began to lie, reporting each fsync as done without writing anything.")
-                    : CommandText::tr("%1's disk stopped lying."))
-            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"));
+        return sentenceWith(
+            c.lies ? CommandText::tr("%1's disk began to lie, reporting each fsync as done without writing anything.")
+                   : CommandText::tr("%1's disk stopped lying."),
+            {diskOwner(c.server)});
     }
     QString operator()(const SetProcessorTime& c) const {
         return (c.processor == Processor::Prepare

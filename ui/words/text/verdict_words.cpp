@@ -136,6 +136,7 @@ QString namesText(QStringList names) {
 
 QString sentenceWith(QString sentence, QStringList names) {
     static const QRegularExpression place(QStringLiteral("( ?)%(\\d)( ?)"));
+    static const QRegularExpression han(QStringLiteral("\\p{Han}"));
     const auto isHan = [](const QString& text, qsizetype at) {
         return at >= 0 && at < text.size() && text[at].script() == QChar::Script_Han;
     };
@@ -144,7 +145,9 @@ QString sentenceWith(QString sentence, QStringList names) {
         if (index < 0 || index >= names.size() || names[index].isEmpty()) continue;
         QString& name = names[index];
         const bool startsSentence = at.capturedStart() == 0 || sentence[at.capturedStart() - 1] == u'.';
-        if (startsSentence && name.contains(u' ')) name[0] = name[0].toUpper();
+        // A Chinese sentence starts with "leader" or "epoch" as it is.
+        const bool isChinese = name.contains(han) || sentence.contains(han);
+        if (startsSentence && !isChinese && name.contains(u' ')) name[0] = name[0].toUpper();
         // Chinese has a space beside "S1", but none beside a name that is a Chinese word there.
         if (at.capturedLength(3) > 0 && isHan(name, name.size() - 1) && isHan(sentence, at.capturedEnd()))
             sentence.remove(at.capturedStart(3), 1);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
+#include "engine/core/base/phrases.h"
 #include "engine/teaching/badges/badge_picker.h"
 #include "engine/teaching/badges/conditions.h"
 #include "engine/teaching/badges/violation_clause.h"
@@ -283,7 +284,19 @@ private:
         QCOMPARE(badgeText(badges::tell(ClauseId::FrozenFollowed, ServerId{5}, firstServers(4)), MyIds()),
                  "S5 被冻结了，4 台服务器还在跟随它。");
         QCOMPARE(badgeText(badges::tell(ClauseId::FrozenFollowed, ServerId{5}, firstServers(3)), MyIds()),
-                 "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
+                 "S5 被冻结了，S1、S2、S3 还在跟随它。");
+    }
+
+    void aChineseTextIsTrueWhereverItIsShown() {
+        Language chinese;
+        chinese.use("zh_CN");
+        // The question is asked of any number of waiting clients.
+        QCOMPARE(engineSentence(say::quizAllWake), "全部唤醒");
+        QCOMPARE(QCoreApplication::translate("ViewText", "lost", "of packets"), "已丢失");
+        // The ensemble has writes. Only the server with the wiped disk has none.
+        QCOMPARE(clauseText(clauseOf(ClauseId::RejoinedEmpty, firstServers(1), ActorId(ServerId{5}), Zxid()), MyIds()),
+                 "S1 本地没有任何数据，所以跟随 S5 时收到了完整的快照。");
+        QCOMPARE(sentenceWith("%1，但写入较慢。", {"leader 不会等待"}), "leader 不会等待，但写入较慢。");
     }
 };
 
