@@ -363,7 +363,7 @@
     </message>
     <message>
         <source>%1 tries to use the resource protected by the lock on %2.</source>
-        <translation>%1 要使用锁 %2 保护的资源。</translation>
+        <translation>%1 尝试使用锁 %2 保护的资源。</translation>
     </message>
     <message>
         <source>%1 looks up %2.</source>
@@ -411,11 +411,11 @@
     </message>
     <message>
         <source>%1 asks to set %2 to “%3” if its version is %4.</source>
-        <translation>%1 请求把 %2 改为“%3”，条件是其版本为 %4。</translation>
+        <translation>%1 请求把 %2 改为“%3”，要求版本号为 %4。</translation>
     </message>
     <message>
         <source>%1 asks to delete %2 if its version is %4.</source>
-        <translation>%1 请求删除 %2，条件是其版本为 %4。</translation>
+        <translation>%1 请求删除 %2，要求版本号为 %4。</translation>
     </message>
     <message>
         <source>%1 lists the children of %2 and sets a watch.</source>
@@ -587,7 +587,7 @@
     </message>
     <message>
         <source>%1 was forced to time out.</source>
-        <translation>%1 被强制超时。</translation>
+        <translation>手动触发了 %1 的超时。</translation>
     </message>
     <message>
         <source>All of %1&apos;s files were deleted.</source>
@@ -3754,7 +3754,7 @@
     </message>
     <message>
         <source>%1 is committed with ACKs from %2 of %3 voters. That is a quorum, so the leader does not wait for the rest.</source>
-        <translation>%1 收到 %2 个 ACK（投票者共 %3 个）就提交了。ACK 已够，leader 不再等其余的。</translation>
+        <translation>%1 收到 %2 个 ACK（投票者共 %3 个）就提交了。已达到所需票数，leader 不再等其余的。</translation>
     </message>
     <message>
         <source>ACKs for %1: %2 so far, %3 needed. Without a quorum, the write is not committed, and the client gets no OK.</source>
@@ -3946,7 +3946,7 @@
     </message>
     <message>
         <source>Calling close ends %1&apos;s session immediately. The same write deletes its ephemeral znodes.</source>
-        <translation>close 通过一次写入立即结束 %1 的会话，同时删除它的临时节点。</translation>
+        <translation>close 本身是一次写入，会立即结束 %1 的会话，同时删除它的临时节点。</translation>
     </message>
     <message>
         <source>%1 has set a watch on %2. %3 updates %2 twice. How many times is the watcher called?</source>
@@ -4110,11 +4110,11 @@
     </message>
     <message>
         <source>%1 has %2, but the leader lacks it and has entries from a later epoch, so SNAP sends the whole tree.</source>
-        <translation>%1 多出一条 %2，而 leader 已有更晚 epoch 的写入，所以用 SNAP 发送整棵树。</translation>
+        <translation>%1 多出一条 %2，而 leader 的日志里已有 epoch 更大的事务，所以用 SNAP 发送整棵树。</translation>
     </message>
     <message>
         <source>The leader has not heard from %1 for %2 s, so it commits a write that ends the session and deletes the znode.</source>
-        <translation>leader 已有 %2 秒没收到 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
+        <translation>leader 已有 %2 秒没收到 %1 的消息，于是发起一次写入来结束会话，该节点随之删除。</translation>
     </message>
     <message>
         <source>&apos;version %1&apos; works only as the first line of a document</source>
@@ -4734,7 +4734,7 @@
     </message>
     <message>
         <source>%1 got an OK for write %2. Servers that had it on disk at that point: %3.</source>
-        <translation>%1 的写入（%2）得到了 OK，当时已落盘的服务器有 %3 台。</translation>
+        <translation>%1 的写入（%2）收到了 OK，当时已落盘的服务器有 %3 台。</translation>
     </message>
     <message>
         <source>a challenge needs a &apos;title&apos; line, by which share codes are matched to it</source>
@@ -5130,7 +5130,7 @@
     </message>
     <message>
         <source>C2 gets %1. %2 replies from its own tree, without asking the leader, so the read is stale.</source>
-        <translation>C2 读到 %1。%2 直接返回本地数据，不询问 leader，所以读到的是旧值。</translation>
+        <translation>C2 读到 %1。%2 直接返回本地数据，不向 leader 确认，所以读到的是旧值。</translation>
     </message>
     <message>
         <source>C2 gets %1. %2 replies from its own tree, which happens to have the latest write.</source>
@@ -5250,7 +5250,7 @@
     </message>
     <message>
         <source>The disks have different speeds. C1 creates /a. Pick the server whose ACK completes the quorum.</source>
-        <translation>各台服务器的磁盘快慢不同。C1 创建 /a，哪台服务器的 ACK 一到就过半？</translation>
+        <translation>各台服务器的磁盘快慢不同。C1 创建 /a，收到哪台服务器的 ACK 时正好过半？</translation>
     </message>
     <message>
         <source>%1 (the leader) and %2 crash, and nothing in flight arrives. Pick the last write that will be kept.</source>
@@ -5258,7 +5258,7 @@
     </message>
     <message>
         <source>The leader&apos;s log lacks %1&apos;s %2, and has no writes of a later epoch. So TRUNC cuts %1&apos;s log back to %3.</source>
-        <translation>%1 多出一条 %2，而 leader 还没有更晚 epoch 的写入，所以用 TRUNC 把 %1 的日志截断到 %3。</translation>
+        <translation>%1 多出一条 %2，而 leader 的日志里没有 epoch 更大的事务，所以用 TRUNC 把 %1 的日志截断到 %3。</translation>
     </message>
     <message>
         <source>A server with extra writes always gets a TRUNC. Many books say so, but that changed in ZooKeeper 3.5.</source>
@@ -5294,11 +5294,11 @@
     </message>
     <message>
         <source>%1 keeps its vote, and ignores one from round %3. But it tells the sender about round %2, where the better vote then wins.</source>
-        <translation>%1 忽略第 %3 轮的选票，不改票。但 %1 会告诉对方现在已是第 %2 轮，更优的选票随后会在这一轮胜出。</translation>
+        <translation>%1 忽略第 %3 轮的选票，不改票。但 %1 会告诉对方现在已是第 %2 轮，之后再在这一轮里比较，更优的选票胜出。</translation>
     </message>
     <message>
         <source>Is it too far behind? Is its last entry in the leader&apos;s committed log? Does that have a later epoch?</source>
-        <translation>这台服务器是否落后太多？它的最后一条日志，leader 提交过吗？leader 有没有更晚 epoch 的写入？</translation>
+        <translation>这台服务器是否落后太多？它的最后一条日志，leader 提交过吗？leader 有没有 epoch 更大的事务？</translation>
     </message>
 </context>
 <context>
@@ -6806,7 +6806,7 @@
     </message>
     <message>
         <source>A client&apos;s own copy of a reply, which it uses instead of asking again.</source>
-        <translation>客户端自己保存的一份应答，用它就不必每次都去询问。</translation>
+        <translation>客户端自己保存的一份应答，用它就不必每次都重新查询。</translation>
     </message>
     <message>
         <source>consistency</source>
@@ -6942,7 +6942,7 @@
     </message>
     <message>
         <source>The leader tells a joining server to cut uncommitted writes off the end of its log. If the leader has already committed writes of a later epoch, it sends SNAP instead.</source>
-        <translation>回滚同步：leader 让加入的服务器截掉日志末尾未提交的写入。如果 leader 已经提交了更晚的 epoch 的写入，它会改发 SNAP。</translation>
+        <translation>回滚同步：leader 让加入的服务器截掉日志末尾未提交的写入。如果 leader 已经提交了 epoch 更大的事务，它会改发 SNAP。</translation>
     </message>
 </context>
 <context>
@@ -7017,7 +7017,7 @@
     </message>
     <message>
         <source>No, a vote contains both. The logical clock counts voting rounds and is lost when the process exits. The epoch increases with each new leader and is stored on disk.</source>
-        <translation>不是，选票里两个都有。逻辑时钟记的是投票的轮次，进程结束就忘了。epoch 记的是第几任 leader，保存在磁盘上。</translation>
+        <translation>不是，选票里两个都有。逻辑时钟记的是投票的轮次，只保存在内存里。epoch 记的是第几任 leader，保存在磁盘上。</translation>
     </message>
     <message>
         <source>If the old leader comes back, does it become the leader again?</source>
@@ -7033,7 +7033,7 @@
     </message>
     <message>
         <source>“More than half of the followers.” The leader counts too, just like any other voter.</source>
-        <translation>“超过一半的 follower。”leader 自己的磁盘同样算数。</translation>
+        <translation>“超过一半的 follower。”leader 自己落盘也计算在内。</translation>
     </message>
     <message>
         <source>Can a client write to a follower, or does it have to find the leader?</source>
@@ -7041,7 +7041,7 @@
     </message>
     <message>
         <source>A client can write to any server. A follower forwards the write to the leader and replies after applying the committed write.</source>
-        <translation>可以发给任何一台服务器。follower 把写请求转发给 leader，等自己应用了这次提交再应答。</translation>
+        <translation>可以发给任何一台服务器。follower 把写请求转发给 leader，等提交后在本地应用了，再应答客户端。</translation>
     </message>
     <message>
         <source>What happens to the zxid when a new leader takes over?</source>
@@ -7053,7 +7053,7 @@
     </message>
     <message>
         <source>“The epoch goes up by one, and the counter resets to 0.” An epoch may be skipped, and no write ever has a counter of 0.</source>
-        <translation>“epoch 加一，计数器归零。”epoch 可能跳号，而且没有任何写入的计数器是 0。</translation>
+        <translation>“epoch 加一，计数器归零。”epoch 可能跳号，而且写入的计数器从 1 开始，不会是 0。</translation>
     </message>
     <message>
         <source>If two clients update the same znode at once, whose change wins?</source>
@@ -7069,7 +7069,7 @@
     </message>
     <message>
         <source>“All clients see the same data at all times.” They see the same writes in the same order, but not at the same time.</source>
-        <translation>“任何时刻所有客户端看到的都一样。”顺序一样，时刻却不一定相同。</translation>
+        <translation>“任何时刻所有客户端看到的都一样。”顺序相同，但看到的时间有先有后。</translation>
     </message>
     <message>
         <source>Is ZAB a two-phase commit?</source>
@@ -7085,7 +7085,7 @@
     </message>
     <message>
         <source>Don&apos;t count on it. The counter goes up for every child created under that parent, sequential or not, and a deleted child leaves a gap.</source>
-        <translation>不能指望。编号记的是这个父节点下创建过的所有子节点，不管是不是顺序节点；删掉一个就留下一个空缺。</translation>
+        <translation>不一定。编号记的是这个父节点下创建过的所有子节点，不管是不是顺序节点；删掉一个就留下一个空缺。</translation>
     </message>
     <message>
         <source>No. A quorum has the write on disk, and an election also needs a quorum. So at least one server in the election has the write, and a server that lacks it can&apos;t win.</source>
@@ -7121,7 +7121,7 @@
     </message>
     <message>
         <source>Almost always. But sync doesn&apos;t consult a quorum, so a leader that has been replaced and doesn&apos;t know it yet returns stale data.</source>
-        <translation>几乎总是。但 sync 不询问过半服务器：已被取代却还不知情的 leader 会用旧数据应答。</translation>
+        <translation>绝大多数情况下能。但 sync 不需要过半服务器确认：如果 leader 已被取代而自己还不知道，仍会返回旧数据。</translation>
     </message>
     <message>
         <source>“sync makes a read strongly consistent.” Only as long as your server&apos;s leader is still the real leader.</source>
@@ -7157,7 +7157,7 @@
     </message>
     <message>
         <source>“It is notified when the session expires.” At that point, no server can reach the client. That is why the session expired in the first place.</source>
-        <translation>“会话一过期，它就会收到通知。”那一刻没有服务器联系得上它，会话正是因此才过期的。</translation>
+        <translation>“会话一过期，它就会收到通知。”会话过期正是因为联系不上客户端，所以那时也无法通知它。</translation>
     </message>
     <message>
         <source>I got a ConnectionLoss. Did my write go through?</source>
@@ -7169,7 +7169,7 @@
     </message>
     <message>
         <source>“It failed, so just retry.” The retry may apply the change twice or fail with NODEEXISTS.</source>
-        <translation>“失败了，重试就行。”重试可能把同一件事做两遍，或者得到 NODEEXISTS。</translation>
+        <translation>“失败了，重试就行。”重试可能把同一件事做两遍，或者收到 NODEEXISTS。</translation>
     </message>
     <message>
         <source>My service restarted quickly. Why did its znode vanish a little later?</source>
@@ -7185,7 +7185,7 @@
     </message>
     <message>
         <source>“The client sets the timeout.” The client only proposes a value. The server decides.</source>
-        <translation>“以客户端设置的值为准。”客户端只是提出要求，决定权在服务器。</translation>
+        <translation>“以客户端设置的值为准。”客户端只是申请，最终由服务器决定。</translation>
     </message>
     <message>
         <source>Is a watch permanent, or do I have to set it again each time?</source>
@@ -7205,7 +7205,7 @@
     </message>
     <message>
         <source>“A watch reports every change.” It reports only the first change and is then removed.</source>
-        <translation>“监听会报告每一次变化。”它只报告第一次，然后就用掉了。</translation>
+        <translation>“监听会报告每一次变化。”监听只报告第一次变化，随后就失效了。</translation>
     </message>
     <message>
         <source>Do my watches survive a lost connection?</source>
@@ -7213,7 +7213,7 @@
     </message>
     <message>
         <source>“All missed events are delivered later.” Servers don&apos;t store events. The new server only checks the current state of its tree.</source>
-        <translation>“错过的事件之后都会补发。”没有服务器保存事件。新的服务器只查看此刻的数据树。</translation>
+        <translation>“错过的事件之后都会补发。”服务器不保存事件，新连上的服务器只看当前的数据树。</translation>
     </message>
     <message>
         <source>Does a watch event contain the new data?</source>
@@ -7245,11 +7245,11 @@
     </message>
     <message>
         <source>Both can think they do: a holder that was frozen for longer than its timeout doesn&apos;t know it has lost the lock. A resource that checks fencing tokens can reject the old holder&apos;s writes.</source>
-        <translation>两个都可能这样认为：持有者冻结太久，会话已超时，却不知道自己已经失去了锁。检查 fencing token 的资源可以拦住它。</translation>
+        <translation>两个客户端可能都以为自己持有锁：持有者冻结太久，会话已超时，却不知道自己已经失去了锁。让资源检查 fencing token，就能拦住旧持有者。</translation>
     </message>
     <message>
         <source>“No, never.” On the servers, there is only one holder. But two clients can both believe they hold the lock and act on it.</source>
-        <translation>“绝不可能。”在服务器看来，持有者确实只有一个。但两个客户端可能都以为自己持有锁，并照此行事。</translation>
+        <translation>“绝不可能。”在服务器看来，持有者确实只有一个。但两个客户端可能都以为自己持有锁，并且都去操作资源。</translation>
     </message>
     <message>
         <source>If a client is elected master and then loses its connection, is it still the master?</source>
@@ -7257,7 +7257,7 @@
     </message>
     <message>
         <source>It can&apos;t know, so it must stop acting as the master immediately. If its session is still alive when it reconnects, it can continue.</source>
-        <translation>它无法知道，所以必须立刻停下。重新连上时如果会话还在，就可以继续。</translation>
+        <translation>它自己无法确定，所以必须立刻停止 master 的工作。重新连上时如果会话还在，就可以继续。</translation>
     </message>
     <message>
         <source>How many server failures can an ensemble tolerate?</source>
@@ -7281,11 +7281,11 @@
     </message>
     <message>
         <source>However you split them, one data center has at least half of the votes, and losing it stops everything. Add a third site so that each has fewer than half.</source>
-        <translation>不管怎么放，总有一个机房占了至少一半的票，它一出故障，整个集群就停了。要用上第三个地点，让每一处都少于一半。</translation>
+        <translation>不管怎么放，总有一个机房占了至少一半的票，它一出故障，整个集群就停了。需要增加第三个机房，让每个机房的票数都少于一半。</translation>
     </message>
     <message>
         <source>“Put a majority in each one.” Two majorities always share a server, and that server can&apos;t be in two places.</source>
-        <translation>“每个机房都放过半的服务器。”两组过半服务器必有一台重合，而它只能在一个地方。</translation>
+        <translation>“每个机房都放过半的服务器。”两组过半服务器必有交集，而一台服务器不可能同时放在两个机房。</translation>
     </message>
     <message>
         <source>Do more servers make ZooKeeper faster?</source>
@@ -7293,7 +7293,7 @@
     </message>
     <message>
         <source>The ensemble can serve more reads, because each server handles its own clients. Writes don&apos;t get faster: the leader sends more packets and waits for more disks.</source>
-        <translation>能承担更多的读，因为每台服务器各自应答自己的客户端。写不会更快：leader 要发得更多，还要等更多的磁盘。</translation>
+        <translation>读吞吐量会提高，因为每台服务器各自处理读请求。写入不会更快：leader 要发更多消息，还要等更多服务器落盘。</translation>
     </message>
     <message>
         <source>Can an observer stand in for a server that has failed?</source>
@@ -7301,7 +7301,7 @@
     </message>
     <message>
         <source>No, an observer never votes. Its purpose is to serve clients without slowing down writes.</source>
-        <translation>不能，它从不投票。它能应答客户端，而写入不用等它，这才是它的用处。</translation>
+        <translation>不能，它从不投票。它的作用是分担客户端的请求，又不拖慢写入。</translation>
     </message>
     <message>
         <source>“Observers make the ensemble more fault tolerant.” Only voters count toward a quorum.</source>
@@ -7313,7 +7313,7 @@
     </message>
     <message>
         <source>Not if the servers with fast disks can form a quorum. Writes slow down only when the quorum has to include a slow disk.</source>
-        <translation>只要磁盘快的服务器已经过半，就不会。只有不算慢磁盘就凑不够过半时，写入才会变慢。</translation>
+        <translation>只要磁盘快的服务器已经过半，就不会。必须算上慢的那台才能过半时，写入才会变慢。</translation>
     </message>
     <message>
         <source>“Yes, so raise the timeouts.” The leader commits with the fastest quorum and doesn&apos;t wait for the rest.</source>
@@ -7329,7 +7329,7 @@
     </message>
     <message>
         <source>“CP, so everyone always reads the same data.” A read goes to just one server, which may be behind.</source>
-        <translation>“是 CP，所以大家读到的总是一样。”读只问一台服务器，而它可能落后。</translation>
+        <translation>“是 CP，所以大家读到的总是一样。”读请求只由一台服务器处理，而它的数据可能落后。</translation>
     </message>
     <message>
         <source>Why do many people prefer Eureka to ZooKeeper for service discovery?</source>
@@ -7349,7 +7349,7 @@
     </message>
     <message>
         <source>Yes, if the callers have cached the last list. But they can&apos;t discover new services, and crashed services stay on the list.</source>
-        <translation>能，只要调用方缓存了最后一份列表。但新的服务发现不了，已崩溃的服务也还留在列表里。</translation>
+        <translation>能，只要调用方缓存了最后一份列表。但无法发现新上线的服务，已崩溃的服务也还留在列表里。</translation>
     </message>
     <message>
         <source>“An election takes 30 to 120 seconds.” It usually takes under a second. An election lasts 30 seconds or more only when servers have to retry, such as after a long partition.</source>
@@ -7357,7 +7357,7 @@
     </message>
     <message>
         <source>If they don&apos;t specify a version, the last write wins. If both send the version they read, the first write wins, and the second fails with BADVERSION.</source>
-        <translation>不带版本时，算后到的。如果都带上各自读到的版本，就算先到的，另一个得到 BADVERSION。</translation>
+        <translation>不带版本号时，后到的会覆盖先到的。如果都带上各自读到的版本号，先到的成功，另一个收到 BADVERSION。</translation>
     </message>
     <message>
         <source>If the leader crashes, can a successful write be lost?</source>
@@ -7369,7 +7369,7 @@
     </message>
     <message>
         <source>Yes, a change in that gap triggers no notification. So read again when you set the new watch: you may miss intermediate changes, but never the latest state.</source>
-        <translation>会，这样的变化不会产生通知。所以要带着新的监听再读一次：中间的步骤可能漏掉，最终的状态不会。</translation>
+        <translation>会，这样的变化不会产生通知。所以要再读一次，同时重新注册监听：中间值可能漏掉，最终状态不会漏。</translation>
     </message>
     <message>
         <source>When a lock is released, do all waiting clients wake up?</source>
@@ -7381,7 +7381,7 @@
     </message>
     <message>
         <source>“Adding servers improves performance.” That is true only for reads, and observers give you the same benefit without a larger quorum.</source>
-        <translation>“加服务器就能提高性能。”只对读成立，而加 observer 同样能做到，还不用等更多的确认。</translation>
+        <translation>“加服务器就能提高性能。”这只对读成立。加 observer 也有同样的效果，而且写入不用多等确认。</translation>
     </message>
     <message>
         <source>Basics</source>
@@ -7393,7 +7393,7 @@
     </message>
     <message>
         <source>It is a coordination service: a small, replicated tree of data that clients can watch. Applications use it for configuration, service discovery, locks, and leader election. This run shows the first two.</source>
-        <translation>它是一个分布式协调服务：在多台服务器上保存同一棵小型数据树，客户端可以监听其中的变化。常用于配置管理、服务发现、分布式锁和选主。运行演示的是前两种。</translation>
+        <translation>它是一个分布式协调服务：在多台服务器上保存同一棵小型数据树，客户端可以监听其中的变化。常用于配置管理、服务发现、分布式锁和选主。这里演示前两种。</translation>
     </message>
     <message>
         <source>What is ZooKeeper&apos;s data model?</source>
@@ -7449,7 +7449,7 @@
     </message>
     <message>
         <source>Both use one leader, an ordered log, and majorities. A Raft server votes once per term; a ZooKeeper server switches to any better vote. A new ZAB leader first synchronizes a quorum; a Raft leader repairs logs while serving requests. This run shows only ZAB.</source>
-        <translation>两者都依靠单个 leader、有序日志和过半机制。Raft 每个任期只投一票，ZooKeeper 收到更好的选票就改票。ZAB 的新 leader 先与过半服务器同步再对外服务，Raft 的 leader 则边服务边修复日志。运行只演示 ZAB。</translation>
+        <translation>两者都依靠单个 leader、有序日志和过半机制。Raft 每个任期只投一票，ZooKeeper 收到更好的选票就改票。ZAB 的新 leader 先与过半服务器同步再对外服务，Raft 的 leader 则边服务边修复日志。这里只演示 ZAB。</translation>
     </message>
     <message>
         <source>How does ZAB differ from Paxos?</source>
@@ -7457,7 +7457,7 @@
     </message>
     <message>
         <source>Paxos agrees on one value. Multi-Paxos does so for each log slot, and a new leader may keep a later proposal but lose an earlier one. ZAB keeps each leader&apos;s proposals in order, because each may depend on the one before. This run shows only ZAB.</source>
-        <translation>Paxos 就一个值达成共识。Multi-Paxos 对日志的每个位置分别这样做，换 leader 后可能留下后面的提议而丢掉前面的。ZAB 保证每任 leader 的提议按顺序生效，因为后一个可能依赖前一个。运行只演示 ZAB。</translation>
+        <translation>Paxos 用于对单个值达成共识。Multi-Paxos 对日志的每个位置各执行一次 Paxos，换 leader 后可能留下后面的提议而丢掉前面的。ZAB 保证每任 leader 的提议按顺序生效，因为后一个可能依赖前一个。这里只演示 ZAB。</translation>
     </message>
     <message>
         <source>How does access control work?</source>
@@ -7521,7 +7521,7 @@
     </message>
     <message>
         <source>A session identifies a client across the whole ensemble, and it owns the client&apos;s ephemeral znodes. Requests and pings keep it alive. The leader expires it if the client is silent for the full timeout.</source>
-        <translation>会话是客户端在整个集群中的身份，客户端的临时节点都属于它。请求和心跳让会话保持有效。如果整个超时时间内都没有消息，leader 就让它过期。</translation>
+        <translation>会话是客户端在整个集群中的身份，客户端的临时节点都属于它。请求和心跳让会话保持有效。如果超时时间内一直没有消息，leader 就判定会话过期。</translation>
     </message>
     <message>
         <source>How do watches work?</source>
@@ -7545,7 +7545,7 @@
     </message>
     <message>
         <source>A ZooKeeper lock lasts as long as its session, survives a failover, and queues waiting clients. A basic Redis lock is faster, but it expires unless renewed and can be lost in a failover. Both need fencing in case a holder pauses. This run shows only ZooKeeper.</source>
-        <translation>ZooKeeper 锁随会话存续，故障转移后不会丢，等待者按顺序排队。普通的 Redis 锁更快，但不续期就会过期，故障转移时还可能丢锁。两者都要靠 fencing token 防范停顿过的持有者。运行只演示 ZooKeeper。</translation>
+        <translation>ZooKeeper 的锁在会话期间一直有效，故障转移后不会丢，等待者按顺序排队。普通的 Redis 锁更快，但不续期就会过期，故障转移时还可能丢锁。两者都要靠 fencing token 拦住停顿后恢复的旧持有者。这里只演示 ZooKeeper。</translation>
     </message>
     <message>
         <source>What is an observer, and when should I use one?</source>
@@ -7553,7 +7553,7 @@
     </message>
     <message>
         <source>An observer has all the data and serves clients like a follower, but it doesn&apos;t vote in elections or on writes. Use observers to handle more reads or to serve a distant data center without enlarging the quorum.</source>
-        <translation>observer 和 follower 一样拥有全部数据并服务客户端，但既不参与选举，也不为写入投票。想在不增加过半所需票数的前提下承担更多读请求，或服务异地机房，就可以用它。</translation>
+        <translation>observer 和 follower 一样拥有全部数据并服务客户端，但既不参与选举，也不为写入投票。想分担读请求又不增加过半所需的票数，或想服务异地机房，就可以用它。</translation>
     </message>
     <message>
         <source>Can I add or remove servers without stopping the ensemble?</source>
@@ -7581,7 +7581,7 @@
     </message>
     <message>
         <source>In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted in between. kazoo drops its watches, so set them again.</source>
-        <translation>Java 客户端的监听在同一个会话里仍然有效：它会重新注册，一次性监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。kazoo 会丢弃监听，需要重新设置。</translation>
+        <translation>Java 客户端的监听在同一个会话里仍然有效：客户端会重新注册；如果 znode 在此期间变过，一次性监听会立即触发。但断线期间创建又删除的 znode，exists 监听不会察觉。kazoo 会丢弃监听，需要重新设置。</translation>
     </message>
     <message>
         <source>Distributed locks</source>
@@ -7649,7 +7649,7 @@
     </message>
     <message>
         <source>The sequence numbers put the clients in line. The znodes are ephemeral, so a client whose session ends leaves the line.</source>
-        <translation>编号让客户端排好队。节点是临时的，所以会话结束的客户端会自动离队。</translation>
+        <translation>客户端按编号排队。节点是临时的，所以会话结束的客户端会自动离队。</translation>
     </message>
     <message>
         <source>The servers add the next number to each name, so no two clients get the same place.</source>
@@ -7673,7 +7673,7 @@
     </message>
     <message>
         <source>It reads its own tree and asks nobody. That is fast, but the value can be stale.</source>
-        <translation>它直接读取本地的数据树，不询问其他服务器。这样很快，但可能读到旧值。</translation>
+        <translation>它直接读取本地的数据树，不与其他服务器通信。这样很快，但可能读到旧值。</translation>
     </message>
     <message>
         <source>A follower forwards each write to the leader.</source>
@@ -7685,7 +7685,7 @@
     </message>
     <message>
         <source>The leader&apos;s own disk counts too. The half is that of all voters, whether they are running or not.</source>
-        <translation>leader 自己的磁盘也算一个。“半数”按全部投票者计算，不管它们是否在运行。</translation>
+        <translation>leader 自己也计算在内。“半数”按全部投票者计算，不管它们是否在运行。</translation>
     </message>
     <message>
         <source>With ZAB, one server leads and the others copy it, which keeps their data consistent.</source>
@@ -7721,7 +7721,7 @@
     </message>
     <message>
         <source>At that moment, the followers have the write in their logs, but not yet in their trees.</source>
-        <translation>这时 follower 的日志里已经有这次写入，但树里还没有。</translation>
+        <translation>这时 follower 已把这次写入记入日志，但还没应用到数据树。</translation>
     </message>
     <message>
         <source>Until then, its clients read the old value.</source>
@@ -7741,7 +7741,7 @@
     </message>
     <message>
         <source>It loses only while it is behind. With a history as new as anybody&apos;s, it is a candidate like any other, and can win again.</source>
-        <translation>旧 leader 只在数据落后时才会输。只要数据不比别人旧，它就是普通的候选者，完全可能再次当选。</translation>
+        <translation>旧 leader 只在数据落后时才吃亏。只要数据不比别人旧，它就是普通的候选者，完全可能再次当选。</translation>
     </message>
     <message>
         <source>A new leader removes the writes that were not committed.</source>
@@ -7753,7 +7753,7 @@
     </message>
     <message>
         <source>A read gets whatever its own server has applied so far. No zxids are compared, and no other server is asked.</source>
-        <translation>读取得到的是所连接的服务器目前已应用的数据。它既不比较 zxid，也不询问其他服务器。</translation>
+        <translation>读到的是所连服务器当前已应用的数据。服务器既不比较 zxid，也不向其他服务器确认。</translation>
     </message>
     <message>
         <source>It is the other way around. A server refuses a client that has seen a larger zxid, because that client would go back in time.</source>
@@ -7861,7 +7861,7 @@
     </message>
     <message>
         <source>A server keeps applying writes while it takes a snapshot, so the file may contain some later ones. Replaying those does no harm, because a transaction records its result, such as “version 2”.</source>
-        <translation>服务器在生成快照时仍会应用写入，所以快照里可能带有一些更晚的写入。重放它们没有害处，因为事务记录的是结果，例如“版本 2”。</translation>
+        <translation>服务器在生成快照时仍会应用写入，所以快照里可能带有快照开始之后的写入。重放它们没有害处，因为事务记录的是结果，例如“版本 2”。</translation>
     </message>
     <message>
         <source>Does every write need its own fsync?</source>
@@ -7881,11 +7881,11 @@
     </message>
     <message>
         <source>Often, but not always. A stale list is better than no reply while one of its instances works. Once they are all gone, only a fresh list helps.</source>
-        <translation>通常如此，但并非绝对。只要旧列表里还有可用的实例，就比没有应答好；如果全部下线，就只能靠最新的列表。</translation>
+        <translation>通常如此，但并非绝对。只要旧列表里还有可用的实例，就比没有应答好；如果这些实例全部下线，就只能靠最新的列表。</translation>
     </message>
     <message>
         <source>It commits all writes in its own log, even if no client ever got a reply. Only the writes that it lacks are removed, from the servers that have them.</source>
-        <translation>新 leader 日志里已有的写入都会提交，即使客户端从未收到应答。它没有的写入，才会从其他服务器上清除。</translation>
+        <translation>新 leader 日志里已有的写入都会提交，即使客户端从未收到应答。只有它日志里没有的写入，才会从其他服务器上清除。</translation>
     </message>
     <message>
         <source>A vote has two epochs. The logical clock (electionEpoch) goes up once per attempt, and only groups the votes. Candidates are ranked by the other one (peerEpoch), which is on disk.</source>
@@ -7945,7 +7945,7 @@
     </message>
     <message>
         <source>The leader counts itself, so with five servers it needs two followers. It notices closed connections within a tick, and silent followers after a timeout.</source>
-        <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。连接关闭时，它在一个 tick 内就能察觉；follower 只是没有动静时，则要等到超时。</translation>
+        <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。连接关闭时，它在一个 tick 内就能察觉；follower 只是不再发来消息时，则要等到超时。</translation>
     </message>
     <message>
         <source>Recovery must not lose a write that has already been processed.</source>
@@ -8017,7 +8017,7 @@
     </message>
     <message>
         <source>It ignores a vote from an older round, and joins a newer round.</source>
-        <translation>旧轮次的选票会被忽略；遇到更新的轮次，它就加入那一轮。</translation>
+        <translation>旧轮次的选票会被忽略；收到轮次更大的选票，服务器就跳到那一轮。</translation>
     </message>
     <message>
         <source>A vote is valid only if it comes from a server that is LOOKING.</source>
@@ -8101,7 +8101,7 @@
     </message>
     <message>
         <source>It does not go there directly. SendThread receives it, and puts it in EventThread&apos;s queue.</source>
-        <translation>但不是直接送到：SendThread 先收到它，再放进 EventThread 的队列。</translation>
+        <translation>但不是直接送达：消息先由 SendThread 接收，再放进 EventThread 的队列。</translation>
     </message>
     <message>
         <source>CAP stands for consistency, availability, and fault tolerance.</source>
@@ -8137,7 +8137,7 @@
     </message>
     <message>
         <source>Yes. Once a quorum has reported to it, an elected leader takes the highest accepted epoch plus 1. If it then fails before its first write, no zxid has that epoch.</source>
-        <translation>会。过半服务器上报之后，当选的 leader 取已接受的最大 epoch 加 1。如果它随后在第一次写入之前失败，就没有 zxid 带有这个 epoch。</translation>
+        <translation>会。过半服务器上报之后，当选的 leader 取已接受的最大 epoch 加 1。如果它随后在第一次写入之前失败，这个 epoch 就不会出现在任何事务的 zxid 中。</translation>
     </message>
     <message>
         <source>With the ZooKeeper 3.8 client, not until it reaches a server again. Until then, all it knows is that it is disconnected. Curator gives up on a session by its own timer, and so does ZooKeeper&apos;s client since 3.9.3.</source>
@@ -8145,11 +8145,11 @@
     </message>
     <message>
         <source>By default, a server grants a timeout of between 2 and 20 ticks, or 4 to 40 seconds with a 2-second tick. The leader then rounds the deadline up to a tick, and hears of a follower&apos;s clients up to half a tick late.</source>
-        <translation>默认情况下，服务器批准的超时在 2 到 20 个 tick 之间；tick 为 2 秒时就是 4 到 40 秒。此外，leader 会把到期时间向上取整到 tick，而 follower 上的客户端活动最多要晚半个 tick 才报告给它。</translation>
+        <translation>默认情况下，协商出的超时时间在 2 到 20 个 tick 之间；tick 为 2 秒时就是 4 到 40 秒。此外，leader 会把到期时间向上取整到 tick，而 follower 上的客户端活动最多要晚半个 tick 才报告给它。</translation>
     </message>
     <message>
         <source>No. It contains a type, a path, and the connection state, and since 3.9 a zxid. The client has to read again, and by then the value may be even newer.</source>
-        <translation>不包含。事件里有类型、路径和连接状态，从 3.9 起还有 zxid。客户端必须再读一次，而那时的值可能又变了。</translation>
+        <translation>不带。事件里有类型、路径和连接状态，从 3.9 起还有 zxid。客户端必须再读一次，而那时的值可能又变了。</translation>
     </message>
     <message>
         <source>If I set two watchers on one znode, are both called?</source>
@@ -8261,7 +8261,7 @@
     </message>
     <message>
         <source>The leader sends the missing writes (DIFF), or the whole tree if there are too many (SNAP). Any writes that the leader doesn&apos;t have are removed, by truncating the log (TRUNC). But if the leader has already committed writes of a later epoch, it sends a SNAP instead.</source>
-        <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC）。但如果 leader 已经提交了更晚 epoch 的写入，就改用 SNAP。</translation>
+        <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC）。但如果 leader 已经提交了 epoch 更大的事务，就改用 SNAP。</translation>
     </message>
     <message>
         <source>All claims of this section are right for ZooKeeper 3.8.</source>
@@ -10023,7 +10023,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 got no reply when it tried to connect to another server, which points to a firewall or a host that is off.</source>
-        <translation>%1 连接另一台服务器时没有得到应答，可能是防火墙拦截或主机已关机。</translation>
+        <translation>%1 连接另一台服务器时没有收到应答，可能是防火墙拦截或主机已关机。</translation>
     </message>
     <message>
         <source>%1 chose a leader, but could not connect to the leader&apos;s quorum port.</source>
@@ -10517,7 +10517,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client tried to connect, and got no reply in time.</source>
-        <translation>客户端尝试连接，但没有及时得到应答。</translation>
+        <translation>客户端尝试连接，但没有及时收到应答。</translation>
     </message>
     <message>
         <source>If the silence was far longer than two thirds of the session timeout, the client itself was paused: check its GC log. Otherwise, check the network, and the server&apos;s log for slow fsyncs and elections.</source>
@@ -11176,15 +11176,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is cut off. It hasn&apos;t noticed yet and is still replying to clients.</source>
-        <translation>S1 被隔开了。它自己还不知道，仍在应答客户端。</translation>
+        <translation>S1 被隔开了。自己还不知道，仍在应答客户端。</translation>
     </message>
     <message>
         <source>C1 has seen the new transaction and now tries to connect to S1, which doesn&apos;t have it. S1 closes the connection without replying.</source>
-        <translation>C1 见过较新的事务，现在改连还没有这个事务的 S1。S1 不作应答，直接关闭连接。</translation>
+        <translation>C1 见过较新的事务，现在改连 S1。S1 还没有这个事务，于是不作应答，直接关闭连接。</translation>
     </message>
     <message>
         <source>After the network heals, S1 catches up and accepts the client.</source>
-        <translation>网络恢复后 S1 补齐了事务，也接受了这个客户端。</translation>
+        <translation>网络恢复后 S1 补齐了事务，这才接受该客户端的连接。</translation>
     </message>
     <message>
         <source>Counter rollover: a new epoch begins</source>
@@ -11200,7 +11200,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With four servers, a quorum is three. After an even split, neither side has three, so there can be no leader.</source>
-        <translation>四台服务器要三台才过半。从中间分开，哪边都没有三台：两边都选不出 leader。</translation>
+        <translation>四台服务器要三台才过半。对半分开后，两边都不足三台，都选不出 leader。</translation>
     </message>
     <message>
         <source>Three servers would have survived a 2 | 1 split. The fourth server made things worse.</source>
@@ -11216,7 +11216,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Here, a quorum requires a majority of the groups, and a majority of the servers in each of those groups.</source>
-        <translation>分组后，“过半”是指：过半的组里，组内各自过半。</translation>
+        <translation>分组后，“过半”是指：超过半数的组各自在组内过半。</translation>
     </message>
     <message>
         <source>All of group 3 goes down, along with one server in each of the other groups. Only four of the nine servers are left, but two of the three groups still have a majority.</source>
@@ -11248,7 +11248,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>One in twenty packets is lost, and delays vary. TCP retransmits the lost packets, so they arrive late but in order.</source>
-        <translation>每二十个数据包丢一个，快慢不一。连接（TCP）会重传丢失的数据包：来得晚，但顺序不变。</translation>
+        <translation>每二十个数据包就丢一个，延迟也忽高忽低。TCP 会重传丢失的数据包，所以只是晚到，顺序不乱。</translation>
     </message>
     <message>
         <source>The newer zxid wins over the larger id</source>
@@ -11268,11 +11268,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S4 has the largest id, but as an observer it can&apos;t vote or be elected. A quorum is two of the three voters.</source>
-        <translation>S4 的 myid 最大，但它不投票，也不能当选。过半是三台中的两台。</translation>
+        <translation>S4 的 myid 最大，但它不投票，也不能当选。参与投票的共三台，两台即过半。</translation>
     </message>
     <message>
         <source>A client of the observer sends a write. The observer forwards it to the leader and is informed when it commits.</source>
-        <translation>observer 的客户端发起写入：observer 把请求转发给 leader，并得知提交结果。</translation>
+        <translation>observer 的客户端发起写入：observer 把请求转发给 leader，随后收到提交结果。</translation>
     </message>
     <message>
         <source>With S1 and S2 down, there is no quorum, because the observer doesn&apos;t count.</source>
@@ -11292,7 +11292,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Nothing from S1 reaches the other servers anymore, not even TCP acknowledgments. Traffic in the other direction soon stalls too, and both sides close the connection.</source>
-        <translation>S1 发出的数据包都送不出去，连 TCP 的确认也不例外。所以片刻之后，反方向也发不动了，两边都放弃连接。</translation>
+        <translation>S1 发出的数据包都送不出去，连 TCP 的确认也不例外。所以片刻之后，反方向的传输也会停滞，双方都断开连接。</translation>
     </message>
     <message>
         <source>A 2 | 3 partition that heals</source>
@@ -11312,19 +11312,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The network heals. The two servers that were cut off rejoin as followers and catch up.</source>
-        <translation>网络恢复：那两台作为 follower 回来，补齐事务。</translation>
+        <translation>网络恢复：被隔开的两台以 follower 身份重新加入，补齐事务。</translation>
     </message>
     <message>
         <source>S4 and S5 are cut off from the other three. S5 still believes that it is the leader and accepts a write, but only two of the five servers log it.</source>
-        <translation>S4、S5 与另外三台隔开。S5 还以为自己是 leader，接受了一次写入，但五台中只有两台落盘。</translation>
+        <translation>S4、S5 与另外三台断开。S5 还以为自己是 leader，接受了一次写入，但五台中只有两台落盘。</translation>
     </message>
     <message>
         <source>Both of those servers lose power. The other three form a majority and elect S3. They have every write that was committed.</source>
-        <translation>两台都断电。另外三台已过半，选出 S3；凡是提交过的，它们都有。</translation>
+        <translation>两台都断电。另外三台已过半，选出 S3；已提交的事务都在这三台上。</translation>
     </message>
     <message>
         <source>S5 is cut off from S1, S2, and S3, so its next proposal reaches only S4. Two servers out of five aren&apos;t enough to commit it.</source>
-        <translation>S5 与 S1、S2、S3 隔开。S5 的下一个提议只有 S4 收到，五台中只有两台，无法提交。</translation>
+        <translation>S5 与 S1、S2、S3 断开。S5 的下一个提议只有 S4 收到，五台中只有两台，无法提交。</translation>
     </message>
     <message>
         <source>Sequence numbers count every child ever created</source>
@@ -11336,7 +11336,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader closes the session only after it has heard nothing for the full timeout. Closing a session is a transaction, like any other write.</source>
-        <translation>整个超时时间内都没有消息，leader 才会关闭会话；和其他修改一样，这也是一个事务。</translation>
+        <translation>超时时间内一直没有消息，leader 才会关闭会话。和其他修改一样，关闭会话也是一个事务。</translation>
     </message>
     <message>
         <source>While S1 is down, the other two servers commit three writes.</source>
@@ -11364,7 +11364,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Reads may be stale; sync gets newer data</source>
-        <translation>读到的可能是旧数据；sync 会补上</translation>
+        <translation>可能读到旧值；sync 后能读到较新的</translation>
     </message>
     <message>
         <source>The link to S1 now has a 300 ms delay.</source>
@@ -11380,7 +11380,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Starting servers one by one: the third completes the quorum</source>
-        <translation>逐台启动：第三台凑成过半</translation>
+        <translation>逐台启动：第三台启动后才过半</translation>
     </message>
     <message>
         <source>S1 starts first. It votes for itself, but one vote out of five is not a majority, so it keeps looking for a leader.</source>
@@ -11428,19 +11428,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A slow callback holds up every event behind it</source>
-        <translation>一个迟迟不结束的回调会挡住它后面的所有事件</translation>
+        <translation>一个回调迟迟不结束，后面的事件都得等</translation>
     </message>
     <message>
         <source>C2 will also change /b while the callback for /a is still running. When will C1&apos;s watcher find out?</source>
-        <translation>C2 也将修改 /b，而 /a 的回调还在执行。C1 的 Watcher 什么时候得知？</translation>
+        <translation>C2 也将修改 /b，而 /a 的回调还在执行。C1 的 Watcher 何时才会收到通知？</translation>
     </message>
     <message>
         <source>Not yet. The notification has arrived, but the EventThread is still busy. The SendThread isn&apos;t blocked, so if C1 reads now, it will see the new data.</source>
-        <translation>还不知道：通知已经到达，但要等 EventThread 空出来。SendThread 照常工作，所以 C1 此时去读，已能读到新数据。</translation>
+        <translation>Watcher 还没收到：通知已到达 C1，但要等 EventThread 空出来。SendThread 照常工作，所以 C1 此时去读，已能读到新数据。</translation>
     </message>
     <message>
         <source>With fast callbacks, the queue empties immediately.</source>
-        <translation>回调不耗时间时，队列立刻清空。</translation>
+        <translation>回调不再耗时后，队列立刻清空。</translation>
     </message>
     <message>
         <source>A paused client wakes up and believes that nothing has happened</source>
@@ -11448,7 +11448,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader closes the session no later than one and a half ticks after the timeout. The ephemeral znode is deleted, and C2 is notified right away.</source>
-        <translation>超时之后最多再过一个半 tick，leader 关闭会话。临时节点消失，C2 立刻得到通知。</translation>
+        <translation>超时之后最多再过一个半 tick，leader 关闭会话。临时节点消失，C2 立刻收到通知。</translation>
     </message>
     <message>
         <source>C1 wakes up, and the application picks up where it left off. It writes as if it still owned the znode, and nothing in the client can stop it.</source>
@@ -11476,7 +11476,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A hundred clients take turns holding a lock</source>
-        <translation>一百个客户端轮流持有</translation>
+        <translation>一百个客户端轮流持有锁</translation>
     </message>
     <message>
         <source>A hundred clients request the same lock and hold it for 100 milliseconds each. Each release wakes up just one client.</source>
@@ -11492,7 +11492,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Now C2 holds the lock and writes with a higher token. C1 knows nothing about this and still believes that it holds the lock.</source>
-        <translation>现在 C2 持有锁并写入，令牌更大。C1 对此一无所知，仍以为自己持有锁。</translation>
+        <translation>现在 C2 持有锁，并带着更大的令牌写入。C1 对此一无所知，仍以为自己持有锁。</translation>
     </message>
     <message>
         <source>C1 wakes up and sends its write. The lock can&apos;t prevent that, but the resource rejects the write because the token is too low.</source>
@@ -11532,11 +11532,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The writer waits for the reader just ahead of it. C4 and C5 wait for the writer, not for each other.</source>
-        <translation>申请写锁的只等紧挨在前面的读锁；C4 和 C5 都等这个写锁，彼此不用等。</translation>
+        <translation>申请写锁的只等紧挨在前面的读锁释放；C4 和 C5 都等这个写锁释放，彼此不用等。</translation>
     </message>
     <message>
         <source>An asynchronous reply waits behind earlier events</source>
-        <translation>异步应答排在事件之后等待</translation>
+        <translation>异步应答要排在先到的事件后面</translation>
     </message>
     <message>
         <source>From now on, C1&apos;s callbacks take 5 seconds. C2 will change /a, and the watcher will keep the EventThread busy.</source>
@@ -11552,7 +11552,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 authenticates. The auth packet uses the reserved xid -4, and the client doesn&apos;t wait for the reply.</source>
-        <translation>C1 发送认证信息。这个包的 xid 固定为 -4，普通调用不会用这个编号，也没有调用在等它的应答。</translation>
+        <translation>C1 发送认证信息。这个包的 xid 固定为 -4，普通调用不会用这个编号，也没有哪个调用会等待它的应答。</translation>
     </message>
     <message>
         <source>S1 crashes. The next server doesn&apos;t know C1&apos;s identity or its watches, so C1 sends auth first, then setWatches, and then any queued requests.</source>
@@ -11568,7 +11568,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three watchers, one watch on the server, one notification</source>
-        <translation>三个 Watcher，服务器上一个监听，一次通知</translation>
+        <translation>三个 Watcher，服务器只记一个监听、只通知一次</translation>
     </message>
     <message>
         <source>C1 reads /a three times, each time with a different watcher: first the default watcher, and then two of the application&apos;s own, w1 and w2.</source>
@@ -11576,7 +11576,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each request carries only a boolean watch flag, not the watcher. The server treats the connection itself as the watcher and registers it only once.</source>
-        <translation>网络上只传了一个 boolean。对服务器来说连接就是 Watcher，只登记一次。</translation>
+        <translation>请求里只带一个 boolean 标志。服务器把连接本身当作 Watcher，所以只登记一次。</translation>
     </message>
     <message>
         <source>When the connection state changes, each watcher is called once, no matter how many paths it is watching. All the watches stay set.</source>
@@ -11624,7 +11624,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Everyone sees the same order, but not at the same time</source>
-        <translation>大家看到的顺序相同，时刻不同</translation>
+        <translation>看到的顺序相同，时间有先有后</translation>
     </message>
     <message>
         <source>S1 is 200 milliseconds away from the leader. C1 writes x and then y. C2 reads from S2, and C3 reads from S1.</source>
@@ -11636,7 +11636,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No client can ever see y = 1 before x = 1. Every server applies transactions in zxid order, and a session never goes back to older data.</source>
-        <translation>绝不会出现的是先看到 y = 1 再看到 x = 1：每台服务器都按 zxid 的顺序应用事务，任何会话都不会倒退。</translation>
+        <translation>但绝不会先看到 y = 1 再看到 x = 1：每台服务器都按 zxid 的顺序应用事务，同一会话读到的数据也不会倒退。</translation>
     </message>
     <message>
         <source>C2 tries to switch to S1, which has fallen behind again. C2 has seen a zxid that S1 hasn&apos;t applied yet, so S1 closes the connection. C2 tries the other servers on its list.</source>
@@ -11668,7 +11668,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both clients are notified of each change. They have to read the znode to see what changed, and that read also sets the next watch.</source>
-        <translation>每次变化都会唤醒它们。变成了什么要自己去读，读取时顺便重新注册监听。</translation>
+        <translation>配置一变，两个客户端就被唤醒。新值要自己去读，读取时顺便重新注册监听。</translation>
     </message>
     <message>
         <source>Two changes in a row may show up as one. A watch tells you that something changed, but not what changed or how many times.</source>
@@ -11712,7 +11712,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka has no leader to elect. C3 notices the crash on its next fetch or heartbeat and switches to another server. No client is refused.</source>
-        <translation>Eureka 不需要选举。C3 在下一次拉取或心跳时发现故障，改问下一台服务器，没有请求被拒绝。</translation>
+        <translation>Eureka 不需要选举。C3 在下一次拉取或心跳时发现故障，改连下一台服务器，没有请求被拒绝。</translation>
     </message>
     <message>
         <source>The machine restarts with nothing in memory. Its Eureka server copies the registry from a peer and then starts counting renewals.</source>
@@ -11720,7 +11720,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>On the minority side, ZooKeeper has no quorum, so clients can&apos;t connect and lookups fail. At least C5 knows that it has no data.</source>
-        <translation>少数派一侧的 ZooKeeper 未过半，既不接受连接，也不应答。不过 C5 至少清楚自己没有拿到列表。</translation>
+        <translation>少数派一侧的 ZooKeeper 未过半，既不接受连接，也不应答。不过 C5 至少明确知道查询失败了。</translation>
     </message>
     <message>
         <source>On the majority side, ZooKeeper has expired the sessions of C1, C2, and C3, so its list is accurate again. Eureka is still waiting for its leases to expire. A 30-second lease actually lasts twice that long.</source>
@@ -11748,11 +11748,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Now one address has two owners. Each Eureka server trusts the owner on its own side. In ZooKeeper, the majority sees the new owner and expires the old owner&apos;s session.</source>
-        <translation>同一个地址有了两份注册。Eureka 两侧各认各的；ZooKeeper 的多数派只认新的，并让旧会话过期。</translation>
+        <translation>同一个地址有了两份注册。两侧的 Eureka 各保留一份；ZooKeeper 的多数派只认新的，并让旧会话过期。</translation>
     </message>
     <message>
         <source>After the network heals, a heartbeat for the old registration gets a 409 Conflict reply that contains the newer one. The last write wins, and the old registration is silently overwritten.</source>
-        <translation>网络恢复后，心跳遇到较新的注册信息，收到 409 Conflict 和这份信息。后写入的胜出，旧的被直接覆盖。</translation>
+        <translation>网络恢复后，旧注册信息的心跳收到 409 Conflict，应答里带着较新的注册信息。后写入的生效，旧的被直接覆盖。</translation>
     </message>
     <message>
         <source>C1 requests a lock, but /locks doesn&apos;t exist yet. The create fails, so the recipe first creates the parents as container znodes. Kazoo creates persistent parents instead.</source>
@@ -11760,7 +11760,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/locks survived the first check because it still had a child, /locks/a. A minute later, it was empty and was deleted. /held stays because it has a child, and /empty stays because it has never had one.</source>
-        <translation>第一次检查时，/locks 还有子节点 /locks/a，所以保留；一分钟后它已经空了，于是被删除。/held 仍有一个子节点，/empty 从未有过：两者都保留。</translation>
+        <translation>第一次检查时，/locks 还有子节点 /locks/a，所以保留；一分钟后它已经空了，于是被删除。/held 仍有一个子节点，/empty 从未有过子节点，两者都保留。</translation>
     </message>
     <message>
         <source>C2 now requests the lock, finds that the parents are gone, and re-creates them. Sequence numbers restart at 0, so only the zxid shows which lock znode is newer.</source>
@@ -11784,7 +11784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 holds one lock and C2 holds another. All the other clients request both. For the first lock, each client watches the one just ahead of it. For the second, they all watch the holder.</source>
-        <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都申请：第一把锁各自只监听前一个，第二把锁全都监听持有者。</translation>
+        <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都申请：等第一把锁时各自只监听前一个节点，等第二把锁时全都监听持有者。</translation>
     </message>
     <message>
         <source>C4 joins using C1&apos;s name. A znode with that name already exists and belongs to another session, but Curator just overwrites its data with C4&apos;s and continues.</source>
@@ -11808,7 +11808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In this run, epochs are kept only in memory, as they were before ZooKeeper 3.4.0. After a restart, a server uses the epoch of its last zxid.</source>
-        <translation>规则关闭后，epoch 只保存在内存里，和 ZooKeeper 3.4.0 之前一样。服务器重启后，按最后一个 zxid 的 epoch 推算。</translation>
+        <translation>规则关闭后，epoch 只保存在内存里，和 ZooKeeper 3.4.0 之前一样。服务器重启后，沿用最后一个 zxid 中的 epoch。</translation>
     </message>
     <message>
         <source>Why a proposal is written to disk before it is acknowledged</source>
@@ -11832,15 +11832,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why a leader synchronizes its followers before any server handles clients</source>
-        <translation>为什么 leader 先同步，大家再提供服务</translation>
+        <translation>为什么 leader 要先同步数据，集群才对外服务</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1154 fixed: the uncommitted write is removed</source>
-        <translation>ZOOKEEPER-1154 修复后：未提交的写入被去掉</translation>
+        <translation>ZOOKEEPER-1154 修复后：未提交的写入被清除</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1154 in 3.3.3: a returning server keeps an uncommitted write</source>
-        <translation>3.3.3 里的 ZOOKEEPER-1154：回来的服务器保留了未提交的写入</translation>
+        <translation>3.3.3 里的 ZOOKEEPER-1154：重新加入的服务器保留了未提交的写入</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1277 fixed: a new epoch starts before the counter overflows</source>
@@ -11868,11 +11868,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-3104 fixed: a follower has the newest value after a snapshot</source>
-        <translation>ZOOKEEPER-3104 修复后：快照之后，follower 有最新的值</translation>
+        <translation>ZOOKEEPER-3104 修复后：快照同步后，follower 的值是最新的</translation>
     </message>
     <message>
         <source>ZOOKEEPER-3104 in 3.5.4: a follower keeps an old value after a snapshot</source>
-        <translation>3.5.4 里的 ZOOKEEPER-3104：快照之后，follower 保留旧值</translation>
+        <translation>3.5.4 里的 ZOOKEEPER-3104：快照同步后，follower 仍是旧值</translation>
     </message>
     <message>
         <source>ZOOKEEPER-3911 and 3023 fixed: a follower writes to disk before it acknowledges</source>
@@ -11908,7 +11908,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4685 fixed: the ACK for NEWLEADER is sent first</source>
-        <translation>ZOOKEEPER-4685 修复后：先发对 NEWLEADER 的 ACK</translation>
+        <translation>ZOOKEEPER-4685 修复后：先确认 NEWLEADER</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4685 in 3.8.4: a quorum is running, but clients get no service for 20 s</source>
@@ -11960,23 +11960,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The new leader has never heard of 1.1, even though C1 was told that it succeeded. COMMIT means that a majority has the transaction on disk, so anything applied after COMMIT is never lost.</source>
-        <translation>新 leader 没有 1.1，而 C1 已收到成功的应答。COMMIT 表示过半服务器都已落盘，等到这时才应用，事务就不会丢。</translation>
+        <translation>新 leader 没有 1.1，而 C1 已收到写入成功的应答。COMMIT 表示过半服务器都已落盘，等到这时才应用，事务就不会丢。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
-        <translation>同样的经过，但没有这个缺陷：断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
+        <translation>同样的场景，这次没有该缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1，这两台先启动。</translation>
     </message>
     <message>
         <source>The symptom: a server that missed an election came back with an extra write and kept it. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
-        <translation>故障现象：一台没参加选举的服务器带着多出的事务回来，而且没有把它删掉。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
+        <translation>故障现象：一台服务器错过了选举，重新加入后仍保留着多出的事务。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1，这两台先启动。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
-        <translation>同样的经过，但没有这个缺陷：写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
+        <translation>同样的场景，这次没有该缺陷。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，应在 3 秒内恢复服务。</translation>
     </message>
     <message>
         <source>The symptom: an ensemble with a quorum took two attempts and 20 s to start. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
-        <translation>故障现象：集群里已有过半服务器在运行，却白等了二十秒，第二次选举后才恢复服务。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
+        <translation>故障现象：集群里已有过半服务器在运行，却白等了二十秒，第二次选举后才恢复服务。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，应在 3 秒内恢复服务。</translation>
     </message>
     <message>
         <source>S2 has applied 1.2 but skipped 1.1. Once the leader has prepared the history for a learner, it must send that learner every new proposal.</source>
@@ -11984,15 +11984,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 and S3 are serving clients. The leader, S3, has a slow disk. Next, C1 opens a session on S1 (transaction 1.1). When is it safe for S1 to report success to C1?</source>
-        <translation>S1 和 S3 正常服务。leader S3 的磁盘很慢。C1 连接 S1；创建会话的事务将是 1.1。S1 什么时候才可以告诉 C1 已经完成？</translation>
+        <translation>S1 和 S3 正常服务。leader S3 的磁盘很慢。接下来 C1 在 S1 上创建会话（事务 1.1）。S1 什么时候才能向 C1 返回成功？</translation>
     </message>
     <message>
         <source>In this run, S1 applied 1.1 and reported success to C1 as soon as its own disk write finished. But 1.1 is on only one of the three disks.</source>
-        <translation>1.1 已在 S1 上落盘。规则关闭后，S1 就此应用了它，并告诉 C1 已经完成。可是三台中只有一台落盘。</translation>
+        <translation>1.1 已在 S1 上落盘。规则关闭后，S1 直接应用了这个事务，并向 C1 返回成功。可是三台中只有一台落盘。</translation>
     </message>
     <message>
         <source>C1 is connected to S1. Now the leader, S3, is cut off, but it won&apos;t notice right away. S1 restarts, S2 starts, and the two form a quorum without S3.</source>
-        <translation>C1 连接着 S1。现在 leader S3 被隔开，自己还没有察觉。S1 重新启动，S2 也一起启动：不算 S3 也已过半。</translation>
+        <translation>C1 连接着 S1。现在 leader S3 被隔开，自己还没有察觉。S1 重新启动，S2 也启动，这两台已过半。</translation>
     </message>
     <message>
         <source>S1 is the new leader. Next, C1 reconnects to S1 and creates /a.</source>
@@ -12008,7 +12008,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader has the slower disk. Next, three clients connect in quick succession. While the leader writes the transaction for C1&apos;s session (1.1), the other two transactions will wait and then be written as a batch.</source>
-        <translation>leader 的磁盘比较慢，三个客户端接连连接。磁盘写 C1 的会话 1.1 的时候，另外两个要等待，然后一起写入。</translation>
+        <translation>leader 的磁盘比较慢，三个客户端接连连接。创建 C1 会话的事务 1.1 写盘时，另外两个事务先等着，随后一起写盘。</translation>
     </message>
     <message>
         <source>1.1 is committed, and S1 has already acknowledged 1.2 and 1.3. When the leader finishes writing them to its own disk, both will reach a quorum at the same time. Which should be committed first?</source>
@@ -12020,11 +12020,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>There is no leader, even though S1 and S2 form a quorum. This is why every vote carries a round number: it lets servers ignore votes from earlier elections.</source>
-        <translation>没有 leader，尽管 S1 和 S2 已过半。选票用轮次说明它属于哪一次选举，较旧轮次的选票会被忽略。</translation>
+        <translation>S1 和 S2 已过半，却选不出 leader。轮次标明选票属于哪一次选举，旧轮次的选票必须忽略。</translation>
     </message>
     <message>
         <source>Now S1 restarts, and S2 starts. Both have 0.0 as their last zxid, so they know nothing about epoch 1. Which epoch will their leader choose?</source>
-        <translation>S1 重新启动，S2 也一起启动。两者最后的 zxid 都是 0.0：它们不知道有过 epoch 1。它们会开始哪个 epoch？</translation>
+        <translation>S1 重新启动，S2 也一起启动。两者最后的 zxid 都是 0.0：都不知道有过 epoch 1。新 leader 会用哪个 epoch？</translation>
     </message>
     <message>
         <source>S2 is the leader of epoch 1, but so is S3, which hasn&apos;t noticed anything yet. Both would assign 1.1 to their first write. If S1 had saved its promise to disk, it would remember epoch 1, and the new epoch would be 2.</source>
@@ -12036,31 +12036,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both proposals are in flight. In this run, packets can arrive out of order, and the second proposal will arrive first. Will S1 notice?</source>
-        <translation>两个提议都在路上。规则关闭后，数据包可能互相超越，第二个提议先到。S1 看得出来吗？</translation>
+        <translation>两个提议都在传输中。规则关闭后，数据包可能乱序，第二个提议会先到。S1 能发现吗？</translation>
     </message>
     <message>
         <source>No. S1 has both transactions on disk, and both are committed. Next, the packets are reordered again: COMMIT 1.2 arrives before COMMIT 1.1. What will S1 apply?</source>
-        <translation>看不出来。两者都已在 S1 的磁盘上，也都已提交。后发的数据包又一次跑得更快：COMMIT 1.2 先于 COMMIT 1.1 到达。S1 会应用什么？</translation>
+        <translation>发现不了。两个事务都已在 S1 上落盘，也都已提交。接下来数据包再次乱序：COMMIT 1.2 先于 COMMIT 1.1 到达。S1 会应用什么？</translation>
     </message>
     <message>
         <source>An ACK is a promise: “I will keep this transaction, no matter what.” In this run, servers send the ACK first and write to disk later. Next, C1 opens a session (transaction 1.1).</source>
-        <translation>ACK 的意思是：无论出什么故障，我都不会丢掉这个事务。规则关闭后，服务器先发 ACK，再写盘。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>ACK 的意思是：无论出什么故障，我都不会丢掉这个事务。规则关闭后，服务器先发 ACK，再写盘。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S1 and the leader, S3, have both acknowledged 1.1. That is a quorum, so 1.1 is committed, but neither disk write has finished. Now S3 is cut off, and S1 loses power.</source>
-        <translation>leader S3 和 S1 确认了 1.1。已过半，所以它被提交了。可是两台都还没落盘。现在 S3 的网络断开，S1 断电。</translation>
+        <translation>leader S3 和 S1 确认了 1.1。确认已过半，于是 1.1 提交。可是两台都还没落盘。现在 S3 的网络断开，S1 断电。</translation>
     </message>
     <message>
         <source>S1 lost 1.1 in the power failure. S3 is cut off and still writing to disk. Now S1 restarts, S2 starts, and the two form a new quorum. Will their leader have 1.1?</source>
-        <translation>S1 断电，1.1 也随之丢失；S3 被隔开，还在写盘。S1 重新启动，S2 也一起启动：这两台也过半。它们的 leader 会有 1.1 吗？</translation>
+        <translation>S1 断电，1.1 也随之丢失；S3 被隔开，还在写盘。S1 重新启动，S2 也一起启动：这两台也过半。选出的 leader 会有 1.1 吗？</translation>
     </message>
     <message>
         <source>No server in the new quorum has 1.1, even though it was committed. If servers called fsync before sending an ACK, a quorum would have 1.1 on disk, and any new quorum would include at least one of those servers.</source>
-        <translation>这两台过半，却都没有 1.1，尽管它已经提交。如果先 fsync 再 ACK，1.1 就在过半服务器的磁盘上，而任意两个过半的集合至少有一台重合。</translation>
+        <translation>这两台已过半，却都没有已提交的 1.1。如果先 fsync 再 ACK，1.1 就在过半服务器的磁盘上，而任意两个过半的集合至少有一台重合。</translation>
     </message>
     <message>
         <source>C1 is healthy and connected to S1. But its next ping is delayed in the network or in a queue, and S1&apos;s clock keeps running. What is S1 allowed to do about the session?</source>
-        <translation>C1 连接着 S1，一切正常。但 C1 的下一个 ping 迟到了，还在路上或队列里，而 S1 的时钟照常在走。S1 可以怎样处理这个会话？</translation>
+        <translation>C1 连接着 S1，一切正常。但 C1 的下一个 ping 迟到了，还在传输中或队列里，而 S1 仍在计时。S1 该怎样处理这个会话？</translation>
     </message>
     <message>
         <source>In this run, S1 ended the session on its own, but the other servers still consider C1 alive. Only the leader tracks every client. It ends a session with a transaction, which all servers apply in the same order.</source>
@@ -12072,11 +12072,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The partition has healed. C1 will open a session (transaction 2.1), and all three servers have 3 s to apply that transaction. Will S3 make it in time?</source>
-        <translation>网络恢复了。创建 C1 会话的事务将是 2.1；三台服务器有 3 秒时间应用它。S3 赶得上吗？</translation>
+        <translation>网络恢复了。接下来 C1 创建会话（事务 2.1），三台服务器都应在 3 秒内应用这个事务。S3 来得及吗？</translation>
     </message>
     <message>
         <source>The new leader, S2, is missing data that clients could read on the old leader. If the old leader had waited for a quorum to acknowledge NEWLEADER, S1 would have 1.2 on disk and would have won the election.</source>
-        <translation>新 leader S2 缺少客户端已经从旧 leader 读得到的数据。如果先等过半服务器确认 NEWLEADER，1.2 就已在 S1 上落盘，当选的会是 S1。</translation>
+        <translation>客户端在旧 leader 上已能读到的数据，新 leader S2 却没有。如果先等过半服务器确认 NEWLEADER，1.2 就已在 S1 上落盘，当选的会是 S1。</translation>
     </message>
     <message>
         <source>Next, S1 and S2 join the leader, S3, at the same time. S3 will send them its history, which is still empty, followed by NEWLEADER.</source>
@@ -12084,7 +12084,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 is the leader. S1 has acknowledged NEWLEADER, but S2&apos;s ACK is still in flight. In this run, proposals go only to servers that have finished synchronizing. Next, C1 opens a session (transaction 1.1). Which servers will get 1.1?</source>
-        <translation>S1 已确认 NEWLEADER，S3 正式上任。S2 的 ACK 还在路上。现在 C1 发起连接，创建会话的事务将是 1.1。规则关闭后，提议只发给已经同步完的服务器。谁会收到 1.1？</translation>
+        <translation>S1 已确认 NEWLEADER，S3 正式上任。S2 的 ACK 还在传输中。接下来 C1 创建会话（事务 1.1）。规则关闭后，提议只发给已经同步完的服务器。谁会收到 1.1？</translation>
     </message>
     <message>
         <source>S2 missed 1.1, which was proposed too late to be part of synchronization and too early to be broadcast to S2. Next, C2 opens a session (transaction 1.2), and this time S2 gets the proposal. What will S2 do with it?</source>
@@ -12096,7 +12096,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both chose epoch 1. This is split brain: two leaders in the same epoch would each assign zxid 1.1 to a different transaction. If a quorum required three of the four servers, neither half could elect a leader.</source>
-        <translation>两者都用了 epoch 1。同一个 epoch 有两个 leader：脑裂。现在两者都会分配 zxid 1.1，各给自己的一个事务。如果四台中需要三台，哪一半都选不出 leader。</translation>
+        <translation>两者都用了 epoch 1。同一个 epoch 有两个 leader：脑裂。两个 leader 会把 zxid 1.1 分配给不同的事务。如果要求四台中有三台同意，哪一半都选不出 leader。</translation>
     </message>
     <message>
         <source>S2 and S3 have committed 1.1, but S1 missed it. S2 is down. Now S1 and S3 start. A leader normally brings each follower up to date before sending UPTODATE. In this run, the leader skips that step.</source>
@@ -12104,7 +12104,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is serving clients, but it has never seen 1.1. Next, C1 opens a session on S3 (transaction 2.1). What will S1&apos;s history look like afterward?</source>
-        <translation>S1 为客户端提供服务，但它从没见过 1.1。现在 C1 连接 S3：创建会话的事务将是 2.1。那时 S1 的日志会是什么样？</translation>
+        <translation>S1 为客户端提供服务，却从未收到 1.1。接下来 C1 在 S3 上创建会话（事务 2.1）。那时 S1 的日志会是什么样？</translation>
     </message>
     <message>
         <source>S1 has applied 2.1 but skipped 1.1. No other server has that history, and S1&apos;s tree will never be correct again. To prevent this, the leader sends DIFF, TRUNC, or SNAP before UPTODATE.</source>
@@ -12116,7 +12116,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 has been elected and has never heard of 1.2. Now S3 comes back with 1.2 in its log. What should S2 send to S3?</source>
-        <translation>S2 当选了，它从未收到过 1.2。现在 S3 回来，日志里带着 1.2。S2 该怎么应答？</translation>
+        <translation>S2 当选了，它从未收到过 1.2。现在 S3 重新加入，日志里带着 1.2。S2 该怎么应答？</translation>
     </message>
     <message>
         <source>S2 should send TRUNC 1.1. In this run, it sends an empty DIFF instead, so S3 keeps its whole log. NEWLEADER comes next.</source>
@@ -12132,11 +12132,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has been elected. Before S3 can serve clients, S1 must report its last zxid, which is 1.2. Can S1 follow a leader whose history is older than its own?</source>
-        <translation>S3 当选了。开始服务之前，S1 要报告自己的日志到 1.2。S1 能跟随一个数据比自己旧的 leader 吗？</translation>
+        <translation>S3 当选了。开始服务之前，S1 要报告自己的日志到 1.2。S1 能跟随数据比自己旧的 leader 吗？</translation>
     </message>
     <message>
         <source>No. A leader refuses a follower that is ahead of it. Thanks to this second line of defense, nothing is lost. But S3 now has no followers and must wait for initLimit to expire. Who will win the next election?</source>
-        <translation>不能：leader 会拒绝数据比自己新的 follower。这是第二道防线，所以什么也没丢。但 S3 要独自等到 initLimit 结束。下一次选举谁会胜出？</translation>
+        <translation>不能：leader 会拒绝数据比自己新的 follower。这是第二道防线，所以什么也没丢。但 S3 要空等到 initLimit 超时。下一次选举谁会胜出？</translation>
     </message>
     <message>
         <source>S3 won again. Both servers are healthy and can reach each other. Will they ever have a working leader?</source>
@@ -12144,11 +12144,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 is the leader of epoch 2. Next, C1 connects to S2 and opens a session (transaction 2.1).</source>
-        <translation>S2 是 epoch 2 的 leader。C1 连到它；创建会话的事务将是 2.1。</translation>
+        <translation>S2 是 epoch 2 的 leader。接下来 C1 在 S2 上创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S2&apos;s history is 1.1 followed by 2.1. Neither running server has heard of 1.2. Now S3 comes back and reports 1.2 as its last zxid. What should S2 send to S3?</source>
-        <translation>S2 的日志是 1.1、2.1，没有 1.2。现在 S3 回来，报告自己到 1.2。S2 该发什么？</translation>
+        <translation>S2 的日志是 1.1、2.1，没有 1.2。现在 S3 重新加入，报告自己的日志到 1.2。S2 该发什么？</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t have 1.2, so S3 had to drop it. TRUNC can&apos;t cross epochs, so S2 sent a snapshot (SNAP). S3&apos;s log still contains 1.2, but replay starts after the snapshot. Versions 3.3.4 and 3.4.0 added this check, and 3.5 added the SNAP.</source>
@@ -12156,43 +12156,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. A zxid is an epoch plus a 32-bit counter, but here the counter stops at 3. Next, C1 and C2 open sessions (transactions 1.1 and 1.2).</source>
-        <translation>同样的经过，但没有这个缺陷。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 发起连接，创建会话的事务将是 1.1 和 1.2。</translation>
+        <translation>同样的场景，这次没有该缺陷。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。接下来 C1 和 C2 创建会话（事务 1.1 和 1.2）。</translation>
     </message>
     <message>
         <source>Next, C1 sends a write. It would get zxid 1.3, the last one available. What will the leader do?</source>
-        <translation>C1 写一次。按顺序 zxid 应是 1.3，即最后一个编号。leader 会怎么做？</translation>
+        <translation>C1 写入一次。按顺序 zxid 应是 1.3，即最后一个编号。leader 会怎么做？</translation>
     </message>
     <message>
         <source>A leader never uses the last zxid. S3 stepped down instead, and epoch 2 began with the counter reset to 0. C1 got a connection loss error, as in any leader change. Next, C1 and C2 each send a write.</source>
-        <translation>leader 从不使用最后一个编号：S3 退位了，大家从 epoch 2 重新开始，计数器归 0。C1 得知连接丢失，和任何一次更换 leader 时一样。现在 C1 在 epoch 2 里再写，C2 也写。</translation>
+        <translation>leader 从不使用最后一个编号：S3 退位了，集群进入 epoch 2，计数器归 0。和平时更换 leader 一样，C1 的连接断开了。接下来 C1 和 C2 各写入一次。</translation>
     </message>
     <message>
         <source>The new leader chose epoch 3, which has never been used. Next, C2 sends a write.</source>
-        <translation>新的 epoch 是 3，此前没有用过。C2 写一次。</translation>
+        <translation>新的 epoch 是 3，此前没有用过。C2 写入一次。</translation>
     </message>
     <message>
         <source>No zxid was used twice. The fix (3.3.5, 3.4.4, 3.5.0) is simple: step down before the counter runs out.</source>
-        <translation>没有一个编号用过两次。修复（3.3.5、3.4.4、3.5.0）只有一条：计数器用满之前退位。</translation>
+        <translation>zxid 没有出现重复。修复（3.3.5、3.4.4、3.5.0）很简单：leader 在计数器用完之前退位。</translation>
     </message>
     <message>
         <source>The symptom: servers stopped working after four billion writes in one epoch. A zxid is an epoch plus a 32-bit counter, but here the counter stops at 3. Next, C1 and C2 open sessions (transactions 1.1 and 1.2).</source>
-        <translation>故障现象：在一个 epoch 里写了四十多亿次之后，服务器不再提供服务。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。C1 和 C2 发起连接，创建会话的事务将是 1.1 和 1.2。</translation>
+        <translation>故障现象：在一个 epoch 里写了四十多亿次之后，服务器不再提供服务。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。接下来 C1 和 C2 创建会话（事务 1.1 和 1.2）。</translation>
     </message>
     <message>
         <source>Next, C1 sends a write. It will get zxid 1.3, the last one available.</source>
-        <translation>C1 写一次。zxid 将是 1.3，即最后一个编号。</translation>
+        <translation>C1 写入一次。zxid 将是 1.3，即最后一个编号。</translation>
     </message>
     <message>
         <source>The new leader chose epoch 2, so its first transaction will be 2.1, a zxid that is already in use. Next, C2 sends a write.</source>
-        <translation>是 epoch 2。所以新 leader 的第一个事务将是 2.1，而这个编号已经用过了。C2 写一次。</translation>
+        <translation>是 epoch 2。所以新 leader 的第一个事务将是 2.1，而这个编号已经用过了。C2 写入一次。</translation>
     </message>
     <message>
         <source>Two different writes now share zxid 2.1, so PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter runs out, and an election starts a new epoch.</source>
-        <translation>2.1 又分配给了另一个事务：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
+        <translation>2.1 又分配给了另一个事务：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：leader 在计数器用完之前退位，通过选举开启新的 epoch。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
-        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动。C1 创建临时节点 /alive（事务 1.2），然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 has joined and has /alive, too. Now S1 loses power. While S1 is down, C1 will close its session. That transaction, 1.3, will delete /alive.</source>
@@ -12200,23 +12200,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1&apos;s last zxid is still 1.2, and S1 will report that when it rejoins. What will the leader send?</source>
-        <translation>S1 仍然只有 1.2，再次加入时也会如实说。leader 会发什么？</translation>
+        <translation>S1 的日志仍只到 1.2，再次加入时会如实报告。leader 会发什么？</translation>
     </message>
     <message>
         <source>The leader sent 1.3 again, and /alive is gone. Now S2 is cut off, leaving S1 as the only follower. Next, C2 opens a session (transaction 1.4).</source>
-        <translation>leader 重发了 1.3，/alive 被删除。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 发起连接，创建会话的事务将是 1.4。</translation>
+        <translation>leader 重发了 1.3，/alive 被删除。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。接下来 C2 创建会话（事务 1.4）。</translation>
     </message>
     <message>
         <source>S1 and S3 have the same history. Now S2 comes back.</source>
-        <translation>S1 和 S3 的日志相同。现在 S2 回来。</translation>
+        <translation>S1 和 S3 的日志相同。现在 S2 重新加入。</translation>
     </message>
     <message>
         <source>All three servers agree. The fix (3.4.11, 3.5.4, 3.6.0): a follower updates its last zxid only when a transaction actually arrives, not when it reads the DIFF header.</source>
-        <translation>三台一致。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不再改变状态；真正收到事务后才更新最后的 zxid。</translation>
+        <translation>三台数据一致。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不再改变状态；真正收到事务后才更新最后的 zxid。</translation>
     </message>
     <message>
         <source>The symptom: an ephemeral znode remained on one server long after its session had ended. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
-        <translation>故障现象：会话早已结束，它的临时节点却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>故障现象：会话早已结束，它的临时节点却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时节点 /alive（事务 1.2），然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 read 1.3 from the DIFF header and recorded it as its last zxid, but the transaction itself never arrived. Now S1 rejoins. What will the leader send?</source>
@@ -12228,11 +12228,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S3&apos;s log ends at 1.2, but it has applied only 1.1 to its tree. Now S2 restarts, S1 starts, and the two form a quorum. Neither has heard of 1.2.</source>
-        <translation>S3 的日志到 1.2，树只到 1.1。S2 重新启动，S1 也来了：它们已过半，却从未收到过 1.2。</translation>
+        <translation>S3 的日志到 1.2，数据树只到 1.1。现在 S2 重启，S1 也启动：这两台已过半，但都没收到过 1.2。</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t know about 1.2, so it replaced S3&apos;s tree with a snapshot (SNAP) taken at 2.1. But S3&apos;s log file still contains 1.2. Will that write reappear when S3 restarts?</source>
@@ -12240,19 +12240,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a znode that was never committed reappeared on one of three servers. Next, S2 and S3 start, and C1 opens a session (transaction 1.1).</source>
-        <translation>故障现象：一个从未提交过的 znode 又回来了，而且只在三台服务器中的一台上。S2 和 S3 启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>故障现象：一个从未提交过的 znode 重新出现，而且三台服务器中只有一台有。S2 和 S3 启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S2 sent a DIFF with everything after 1.1. All the trees match, but 1.2 was never truncated from S3&apos;s log. Now S3 restarts.</source>
-        <translation>S2 发了 DIFF，包含 1.1 以后的内容。各台的树一致，可是 1.2 从未从 S3 的日志里截掉。现在 S3 重新启动。</translation>
+        <translation>S2 发了 DIFF，包含 1.1 以后的内容。各台的数据树一致，可是 1.2 从未从 S3 的日志里截掉。现在 S3 重新启动。</translation>
     </message>
     <message>
         <source>S3 has replayed its log, including 1.2, which its leader doesn&apos;t have. This violates processConsistency. The fix (3.4.12, 3.5.4, 3.6.0): a server that stops leading or following applies the rest of its log to its tree before it votes.</source>
-        <translation>S3 重放了日志，1.2 也跟着重放了。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
+        <translation>S3 重放了日志，1.2 也跟着重放了。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：服务器退出原角色时，先应用日志里剩余的事务，再投票。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S1 and S3 start, and C1 writes /a = 1 (transaction 1.2).</source>
-        <translation>同样的经过，但没有这个缺陷。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
+        <translation>同样的场景，这次没有该缺陷。S1 和 S3 启动，C1 写 /a = 1（事务 1.2）。</translation>
     </message>
     <message>
         <source>S3 is the leader, S1 is a follower, and /a = 1 is committed. Now S2 starts with an empty disk, so it will need a snapshot.</source>
@@ -12260,55 +12260,55 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 still has /a = 3. Next, there is one more write, 1.5.</source>
-        <translation>S2 仍然是 /a = 3。接下来是新的事务 1.5。</translation>
+        <translation>S2 上 /a 的值仍是 3。接下来是新的事务 1.5。</translation>
     </message>
     <message>
         <source>All three servers agree. The fix (3.5.5, 3.6.0) changes the order: the leader takes and sends the snapshot before it queues NEWLEADER.</source>
-        <translation>三台一致。修复（3.5.5、3.6.0）就是顺序：先读取并发送快照，NEWLEADER 再入队。</translation>
+        <translation>三台数据一致。修复（3.5.5、3.6.0）调整了顺序：先生成并发送快照，再把 NEWLEADER 放入队列。</translation>
     </message>
     <message>
         <source>The symptom: a follower that had caught up from a snapshot kept an old value, and nothing ever corrected it. Next, S1 and S3 start, and C1 writes /a = 1 (transaction 1.2).</source>
-        <translation>故障现象：一台靠快照回来的 follower 一直用着旧值，始终没有得到纠正。S1 和 S3 启动，C1 写 /a = 1，这将是 1.2。</translation>
+        <translation>故障现象：follower 通过快照同步后仍留着旧值，而且一直没有纠正。S1 和 S3 启动，C1 写 /a = 1（事务 1.2）。</translation>
     </message>
     <message>
         <source>S3 will queue three things for S2: /a = 2 (1.3), NEWLEADER, and /a = 3 (1.4). Only then will S3 take the snapshot, which it sends ahead of the queue. Which value will S2 end up with?</source>
-        <translation>S3 将依次把 /a = 2（1.3）、NEWLEADER、/a = 3（1.4）放入 S2 的队列，然后才生成快照，而快照会抢在最前面发出。S2 最终是哪个值？</translation>
+        <translation>S3 将依次把 /a = 2（1.3）、NEWLEADER、/a = 3（1.4）放入 S2 的队列，然后才生成快照，但快照会先于这些消息发出。最终 S2 上 /a 的值是多少？</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Only S3 has 1.2, the last write of an earlier leader. Each disk write takes 100 ms. Now S1 and S3 start. When is it safe for S3 to serve clients?</source>
-        <translation>同样的经过，但没有这个缺陷：只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。磁盘写一次要 100 毫秒。S3 什么时候才可以提供服务？</translation>
+        <translation>同样的场景，这次没有该缺陷。前任 leader 的最后一个事务 1.2 只在 S3 上。S1 和 S3 启动。每次写盘要 100 毫秒。S3 什么时候才可以提供服务？</translation>
     </message>
     <message>
         <source>S3 is cut off, and S1 lost power before 1.2 reached its disk. Now S1 restarts, S2 starts, and the two form a quorum. Neither has 1.2. What will happen to that write?</source>
-        <translation>S3 的网络断了，S1 在 1.2 落盘之前断了电。S1 重新启动，S2 也来了：已过半，可两台都没有 1.2。1.2 会怎么样？</translation>
+        <translation>S3 的网络断了，S1 在 1.2 落盘之前断了电。现在 S1 重启，S2 也启动：这两台已过半，但都没有 1.2。1.2 会怎么样？</translation>
     </message>
     <message>
         <source>S1 and S2 have elected S2, which doesn&apos;t have 1.2. That is safe, because no client ever saw 1.2. Now S3 comes back with 1.2 still in its log.</source>
-        <translation>S1 和 S2 选出了没有 1.2 的 S2。什么也没丢：从没有客户端读到过 1.2。现在 S3 带着 1.2 回来。</translation>
+        <translation>S1 和 S2 选出了没有 1.2 的 S2。这不算丢数据，因为没有客户端读到过 1.2。现在 S3 带着 1.2 重新加入。</translation>
     </message>
     <message>
         <source>S3 has dropped 1.2, and all three servers agree. The fix (3.5.10, 3.6.3, 3.7.0; completed in 3.8.5 and 3.9.2): write to disk, then acknowledge NEWLEADER. Until 3.9.3, clients could still see an incomplete tree (ZOOKEEPER-3023), but no data was lost.</source>
-        <translation>S3 丢掉了 1.2，三台一致。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；仅此一点不会丢数据。</translation>
+        <translation>S3 丢掉了 1.2，三台一致。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在数据树还不完整时就开始服务（3023）；但这本身不会丢数据。</translation>
     </message>
     <message>
         <source>S1 acknowledged NEWLEADER while 1.2 was only in memory (ZOOKEEPER-3911). So S3 believes that a quorum has 1.2 and lets clients read /t-1-2. S1 is also serving clients, although its tree doesn&apos;t have 1.2 yet (ZOOKEEPER-3023).</source>
-        <translation>S1 只在内存里有 1.2 就确认了 NEWLEADER（3911）。于是 S3 以为过半服务器都有 1.2，让客户端读到了 /t-1-2。S1 也在服务，可它的树还缺 1.2（3023）。</translation>
+        <translation>1.2 还只在内存里，S1 就确认了 NEWLEADER（3911）。于是 S3 以为过半服务器都有 1.2，让客户端读到了 /t-1-2。S1 也在服务，可它的数据树还缺 1.2（3023）。</translation>
     </message>
     <message>
         <source>S1 is the leader, but it is missing data that clients could read on the old leader. This violates leaderLogCompleteness. Now S3 comes back with 1.2 still in its log.</source>
-        <translation>S1 当了 leader，却缺少客户端已从旧 leader 读到的数据：leaderLogCompleteness 被违反。现在 S3 带着 1.2 回来。</translation>
+        <translation>S1 当了 leader，却缺少客户端已从旧 leader 读到的数据：leaderLogCompleteness 被违反。现在 S3 带着 1.2 重新加入。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now S1 and S2 start. S3 will join them later.</source>
-        <translation>同样的经过，但没有这个缺陷。S1 和 S2 启动；S3 随后加入。</translation>
+        <translation>同样的场景，这次没有该缺陷。S1 和 S2 启动；S3 随后加入。</translation>
     </message>
     <message>
         <source>From now on, C1 writes nonstop, and each disk write takes a second, so there is always an uncommitted proposal. S3 joins and has 5 s to catch up with the others. Will it make it?</source>
-        <translation>现在 C1 不停地写，磁盘每写一次要一秒：总有一次写入已经提议、还没有提交。S3 加入，要在 5 秒内追上进度，来得及吗？</translation>
+        <translation>现在 C1 不停地写入，每次写盘要一秒，所以总有尚未提交的提议。S3 加入，要在 5 秒内追上进度，来得及吗？</translation>
     </message>
     <message>
         <source>All three servers have the same tree. The fix (3.9.3): committed transactions are kept separate from pending ones.</source>
-        <translation>三台的树一致。修复（3.9.3）：已提交的和仍在途的分开保存。</translation>
+        <translation>三台的数据树一致。修复（3.9.3）：已提交和待提交的事务分开保存。</translation>
     </message>
     <message>
         <source>The symptom: a server couldn&apos;t rejoin a busy ensemble. As long as clients kept writing, every attempt ended in a NullPointerException. Now S1 and S2 start. S3 will join them later.</source>
@@ -12316,15 +12316,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 joined only after the client stopped writing. The bug is still in 3.8.6, the latest 3.8 release. The fix (3.9.3): committed and pending transactions are kept separate, and an early COMMIT is set aside.</source>
-        <translation>直到客户端写完，S3 才加入成功。3.8 分支最新的 3.8.6 仍有这个缺陷。修复（3.9.3）：已提交的和仍在途的分开保存，UPTODATE 之前的 COMMIT 只先记下。</translation>
+        <translation>直到客户端写完，S3 才加入成功。3.8 分支最新的 3.8.6 仍有这个缺陷。修复（3.9.3）：已提交和待提交的事务分开保存，UPTODATE 之前的 COMMIT 先暂存起来。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>同样的经过，但没有这个缺陷。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
+        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S1 is still writing 2.1. The new epoch can&apos;t be written yet, so S1&apos;s disk has epoch 1. Now S1 loses power, and S3 is cut off.</source>
-        <translation>S1 还在写 2.1，磁盘上仍是 epoch 1，新的 epoch 要等这之后才写。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 还在写 2.1，磁盘上仍是 epoch 1，要等 2.1 写完才写新的 epoch。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S1 lost 2.1 in the power failure, and S3 is cut off. S1&apos;s disk has epoch 1 and zxid 1.1. S2&apos;s disk has epoch 2 and zxid 2.1. Now S1 and S2 start. Which one will become the leader?</source>
@@ -12332,15 +12332,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 won because its epoch is newer. It also has 2.1, which it has sent to S1. Now S3 comes back.</source>
-        <translation>是 S2：它的 epoch 更新，也有 2.1。S1 收到了 2.1。现在 S3 回来。</translation>
+        <translation>S2 当选：它的 epoch 更大，而且有 2.1。S1 收到了 2.1。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>All three servers have 2.1. The fix (3.8.5, 3.9.2): write the leader&apos;s transactions first, then write currentEpoch, and only then acknowledge NEWLEADER.</source>
-        <translation>大家都有 2.1。修复（3.8.5、3.9.2）：先写 leader 发来的事务，再写 currentEpoch，然后确认 NEWLEADER。</translation>
+        <translation>三台都有 2.1。修复（3.8.5、3.9.2）：先写 leader 发来的事务，再写 currentEpoch，然后确认 NEWLEADER。</translation>
     </message>
     <message>
         <source>The symptom: a server that was missing a committed write became the leader and made the others truncate that write. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>故障现象：一台缺少已提交事务的服务器当上了 leader，并让其他服务器截掉了这个事务。三台都有 1.1。S1 不运行。接下来 S2 和 S3 启动，C1 创建会话（事务 2.1）。</translation>
+        <translation>故障现象：一台缺少已提交事务的服务器当上了 leader，并让其他服务器截掉了这个事务。三台都有 1.1。S1 保持停机。接下来 S2 和 S3 启动，C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S1 lost 2.1 in the power failure, and S3 is cut off. S1&apos;s disk has epoch 3 and zxid 1.1. S2&apos;s disk has epoch 2 and zxid 2.1. Now S1 and S2 start. Which one will become the leader?</source>
@@ -12348,7 +12348,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Epochs are compared first, so S1 is the leader even though it lacks 2.1. S2 had to drop 2.1 after C1 was told that it succeeded. This violates committedLogDurability and leaderLogCompleteness. Now S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经收到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. A server&apos;s currentEpoch implies that it has that epoch&apos;s history. The fix (3.8.5, 3.9.2): write the leader&apos;s transactions first, then write currentEpoch, and only then acknowledge NEWLEADER.</source>
@@ -12360,7 +12360,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The fix for ZOOKEEPER-3911 handed transactions to the logging thread but didn&apos;t wait for them to be written. Only S3 has 1.2, the last write of an earlier leader. Each disk write takes 100 ms. Now S1 and S3 start.</source>
-        <translation>故障现象：ZOOKEEPER-3911 的修复把事务交给写日志的线程，却没有等它写完。只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。磁盘写一次要 100 毫秒。</translation>
+        <translation>修复 ZOOKEEPER-3911 后，代码把事务交给日志线程，却不等它写完。前任 leader 的最后一个事务 1.2 只在 S3 上。每次写盘要 100 毫秒。现在启动 S1 和 S3。</translation>
     </message>
     <message>
         <source>S1 queued the disk write for 1.2 and acknowledged NEWLEADER right away. So S3 believes that a quorum has 1.2 and lets clients read /t-1-2, the znode that 1.2 created. But S1&apos;s disk write hasn&apos;t finished.</source>
@@ -12372,19 +12372,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 wrote 1.2 to disk and acknowledged NEWLEADER first. It sent the ACK for 1.2 only after UPTODATE. S3 is the established leader and is serving C1. Will it stay that way?</source>
-        <translation>S1 写下 1.2，确认了 NEWLEADER；1.2 本身在 UPTODATE 之后才确认。S3 正式上任，C1 也连上了。会一直这样吗？</translation>
+        <translation>S1 写下 1.2，确认了 NEWLEADER；1.2 本身在 UPTODATE 之后才确认。S3 正式上任，C1 也连上了。能一直保持正常吗？</translation>
     </message>
     <message>
         <source>Yes. The fix (3.8.5, 3.9.2): a single thread writes the log and sends the ACKs, starting with the ACK for NEWLEADER.</source>
-        <translation>会。修复（3.8.5、3.9.2）：写盘和确认由同一个线程完成，NEWLEADER 的 ACK 在先。</translation>
+        <translation>能。修复（3.8.5、3.9.2）：写盘和确认由同一个线程完成，先确认 NEWLEADER。</translation>
     </message>
     <message>
         <source>S1 is following S3. Next, S3 sends 1.2 and NEWLEADER. On S1, one thread logs and acknowledges 1.2 while another acknowledges NEWLEADER. In this run, the first thread is faster. Does that matter?</source>
-        <translation>S1 跟随 S3，S3 会把 1.2 和 NEWLEADER 发给它。S1 里面有两个线程在工作：一个写日志并确认 1.2，另一个确认 NEWLEADER。这里第一个更快。会有问题吗？</translation>
+        <translation>S1 跟随 S3，S3 会把 1.2 和 NEWLEADER 发给它。S1 上有两个线程：一个写日志并确认 1.2，另一个确认 NEWLEADER。这次前一个线程更快。会有问题吗？</translation>
     </message>
     <message>
         <source>Until initLimit (20 s) expired. On the second attempt, S1 already had 1.2, so it had no other ACK to send. S3 is now serving clients. The fix (3.8.5, 3.9.2): one thread sends all ACKs, starting with the NEWLEADER ACK.</source>
-        <translation>直到 initLimit（20 秒）过去。下一轮里 S1 已经有 1.2，不会再有 ACK 抢先，S3 现在开始服务了。修复（3.8.5、3.9.2）：同一个线程，NEWLEADER 的 ACK 在先。</translation>
+        <translation>要等到 initLimit（20 秒）超时。第二次同步时 S1 已经有 1.2，不会再有 ACK 抢先，S3 现在开始服务了。修复（3.8.5、3.9.2）：所有 ACK 由同一个线程发送，先确认 NEWLEADER。</translation>
     </message>
     <message>
         <source>All three servers have 2.1. The fix (3.8.5, 3.9.2): one thread writes the log, writes currentEpoch, acknowledges NEWLEADER, and, after UPTODATE, acknowledges the transactions. The five “Join order” demos reorder these steps.</source>
@@ -12392,7 +12392,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: transactions reported to clients as successful were gone after two restarts. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>故障现象：客户端已经得到应答的事务，两次重启之后没有了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
+        <translation>故障现象：已向客户端返回成功的事务，两次重启之后丢失了。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S3 is the leader of epoch 3 and is serving clients. S1&apos;s disk has epoch 3, but 2.1 isn&apos;t there yet. Now S1 loses power, and S3 is cut off.</source>
@@ -12404,7 +12404,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Joining a leader takes four steps, and each of these five demos runs them in a different order. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>服务器同步时要走四步。五个演示用同一个场景，各试一种顺序。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
+        <translation>服务器同步时要走四步。五个演示用同一个场景，各试一种顺序。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. Here, S1 will write the epoch and acknowledge NEWLEADER but won&apos;t log 2.1 until UPTODATE. What can go wrong?</source>
@@ -12436,7 +12436,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 hasn&apos;t sent its ACK, so there is no established leader, and no server is serving clients. But S1&apos;s disk already has epoch 3, and 2.1 isn&apos;t there yet. Now S1 loses power, and S3 is cut off.</source>
-        <translation>这次没有过早的 ACK：没有 leader 正式上任，集群无法服务。可 S1 的磁盘上已经是 epoch 3，而 2.1 不在上面。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>这次没有过早的 ACK：没有 leader 正式上任，集群无法服务。可 S1 的磁盘上已经是 epoch 3，却还没有 2.1。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>2.1 is gone from every server (ZOOKEEPER-4643). Writing the epoch too early is enough to lose a write, even if no ACK is sent.</source>
@@ -12448,11 +12448,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 was elected. S1 sent its ACK for 2.1 first. S2 mistook that ACK for an invalid NEWLEADER ACK and is waiting for a valid one. A quorum is running, but no server is serving clients. How long will this last?</source>
-        <translation>S2 当选了。S1 写下 2.1，先于 NEWLEADER 确认了它；S2 把这个 ACK 误当成对 NEWLEADER 的确认，发现 zxid 不对，只好继续等。已经过半，却没有 leader 正式上任，集群无法服务。这会持续多久？</translation>
+        <translation>S2 当选了。S1 写完 2.1，先发出了 2.1 的 ACK；S2 把这个 ACK 误当成对 NEWLEADER 的确认，发现 zxid 不对，只好继续等。过半服务器在运行，却没有 leader 正式上任，集群无法服务。这会持续多久？</translation>
     </message>
     <message>
         <source>It lasted until initLimit (20 s) expired and a new election began. By then, S1 already had 2.1, so S2 is now serving clients. Next, S3 comes back.</source>
-        <translation>直到 initLimit（20 秒）过去。随后重新选举；S1 那时已经有 2.1，S2 现在开始服务了。S3 回来。</translation>
+        <translation>要等到 initLimit（20 秒）超时。随后重新选举；S1 那时已经有 2.1，S2 现在开始服务了。接下来 S3 重新加入。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. This time, S1 will log 2.1, write the epoch, acknowledge NEWLEADER, and acknowledge 2.1 after UPTODATE.</source>
@@ -12464,11 +12464,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 was elected twice but never established itself as the leader, so clients get no service. This is why votes are compared by epoch first and zxid second: the winner must be a server that the others can follow.</source>
-        <translation>S3 两次当选，却始终无法上任，集群一直不能服务。所以选票要先比 epoch、再比 zxid，选出的服务器别人才能跟随。</translation>
+        <translation>S3 两次当选，却始终无法上任，集群一直不能服务。所以选票要先比 epoch、再比 zxid，其他服务器才能跟随选出的 leader。</translation>
     </message>
     <message>
         <source>Epochs are compared first, so S1 is the leader even though it lacks 2.1. S2 had to drop 2.1 after C1 was told that it succeeded. This violates committedLogDurability and leaderLogCompleteness. Later, S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经收到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。过一段时间 S3 重新加入。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. This time, S1 will write the epoch, log 2.1, and acknowledge NEWLEADER only after 2.1 is on disk. Is that enough?</source>
@@ -12476,15 +12476,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. This time, S1 will log and acknowledge 2.1, write the epoch, and then acknowledge NEWLEADER. (The real 3.8.4 wrote the epoch first.) Will anything be lost?</source>
-        <translation>2.1 已提交，C1 也已连上。现在 S2 断电，S3 失去过半支持。随后 S1 加入，收到 2.1 和 NEWLEADER。顺序 4：S1 会把 2.1 写入日志并确认，再写 epoch，然后确认 NEWLEADER。（真正的 3.8.4 最先写 epoch。）会丢什么吗？</translation>
+        <translation>2.1 已提交，C1 也已连上。现在 S2 断电，S3 失去过半支持。随后 S1 加入，收到 2.1 和 NEWLEADER。顺序 4：S1 会把 2.1 写入日志并确认，再写 epoch，然后确认 NEWLEADER。（真正的 3.8.4 最先写 epoch。）会丢数据吗？</translation>
     </message>
     <message>
         <source>S2 sent a DIFF because it checked only that 1.2 lies between its oldest and newest zxids. So S3 keeps a write that its leader doesn&apos;t have, violating processConsistency and PrefixConsistency. The fix (3.3.4, 3.4.0): the leader looks for that exact zxid and, if it is missing, makes the learner drop it.</source>
-        <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只检查这一点。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
+        <translation>S2 发了 DIFF：1.2 在 S2 最旧和最新的 zxid 之间，而 3.3.4 之前只检查这一点。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 在日志里查找这个 zxid，找不到就让 learner 丢弃该事务。</translation>
     </message>
     <message>
         <source>S3 had to drop 1.2, which clients could read. The fix (3.5.10, 3.6.3, 3.7.0; completed in 3.8.5 and 3.9.2): write to disk, then acknowledge NEWLEADER. Until 3.9.3, clients could still see an incomplete tree (ZOOKEEPER-3023), but no data was lost.</source>
-        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；仅此一点不会丢数据。</translation>
+        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在数据树还不完整时就开始服务（3023）；但这本身不会丢数据。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. S1 will write 2.1 first, then the new epoch.</source>
@@ -12496,7 +12496,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 had to drop 1.2, which clients could already read. The fix (3.8.5, 3.9.2): NEWLEADER is acknowledged when the fsync completes, not when the write is queued. ZOOKEEPER-4785 reports another case of data loss in the same code.</source>
-        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是刚发起写盘时。ZOOKEEPER-4785 是同一段代码，因另一次丢失被第二次发现。</translation>
+        <translation>S3 只得丢弃 1.2，而客户端先前已能从 S3 读到它。修复（3.8.5、3.9.2）：fsync 完成时才确认 NEWLEADER，而不是刚发起写盘时。ZOOKEEPER-4785 报告的是同一段代码造成的另一种数据丢失。</translation>
     </message>
     <message>
         <source>2.1 is committed, and C1 is connected. Now S2 loses power, and S3 loses its quorum. Then S1 joins and receives 2.1 and NEWLEADER. S1 will write 2.1 to disk before it writes epoch 3 or sends its ACK.</source>
@@ -12508,11 +12508,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 is the leader and forms a quorum with S1. Now S3 is cut off. S1 restarts, S2 starts, and the two form a quorum without S3.</source>
-        <translation>S3 是 leader，它和 S1 已过半。现在 S3 被隔开。S1 重新启动，S2 也一起启动：不算 S3 也已过半。</translation>
+        <translation>S3 是 leader，加上 S1 已过半。现在 S3 被隔开。S1 重新启动，S2 也启动，这两台已过半。</translation>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on both disks. Now S2 crashes. S3 will accept one more write, 1.2, before it notices that it has lost its quorum. Then S3 will be cut off.</source>
-        <translation>S3 是 leader，两块磁盘上都有 1.1。现在 S2 出故障。S3 还没发现自己失去过半支持，会再接受一次写：1.2。随后 S3 的网络也断开。</translation>
+        <translation>S3 是 leader，两块磁盘上都有 1.1。现在 S2 出故障。S3 还没发现自己失去过半支持，会再接受一次写入（事务 1.2）。随后 S3 的网络也断开。</translation>
     </message>
     <message>
         <source>S3 has been elected and has sent 1.2 to S1. Until 1.2 is on S1&apos;s disk, S1 won&apos;t acknowledge NEWLEADER, and S3 won&apos;t serve clients.</source>
@@ -12532,7 +12532,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 won because its epoch is newer. It sent 2.1 to S1, which wrote the transaction to disk before acknowledging NEWLEADER. Later, S3 comes back.</source>
-        <translation>是 S2：它的 epoch 更新，也有 2.1。S1 收到 2.1，写完之后才确认 NEWLEADER。过一段时间 S3 回来。</translation>
+        <translation>S2 当选：它的 epoch 更大，而且有 2.1。S1 收到 2.1，写完之后才确认 NEWLEADER。过一段时间 S3 重新加入。</translation>
     </message>
     <message>
         <source>Why does a client give up on a healthy server?</source>
@@ -12560,7 +12560,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In an ensemble, a read waits only for writes from its own session, so C2 would already have its reply.</source>
-        <translation>如果是多台服务器的集群，C2 此时早已得到应答：在那里，读取只排在本会话自己的写请求后面。</translation>
+        <translation>如果是多台服务器的集群，C2 此时早已收到应答：在那里，读取只排在本会话自己的写请求后面。</translation>
     </message>
     <message>
         <source>C1 reconnects to S2 and looks for its UUID among the children. The create isn&apos;t committed yet, so C1 finds nothing and sends the create again. On the leader, this read would have waited for the first create.</source>
@@ -12572,11 +12572,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ack-outlives-trunc fixed: a write is committed only after a quorum has it</source>
-        <translation>ack-outlives-trunc 修复后：过半服务器有了写入，才提交</translation>
+        <translation>ack-outlives-trunc 修复后：过半服务器落盘后才提交</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同样的经过，但没有这个缺陷。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>同样的场景，这次没有该缺陷。所有服务器启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on every disk. From now on, a disk write takes 200 ms on S3 and a full second on S1. Next, C1 creates /x (transaction 1.2).</source>
@@ -12592,31 +12592,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both servers have 1.2. Now S3 comes back.</source>
-        <translation>这两台都有 1.2。现在 S3 回来。</translation>
+        <translation>这两台都有 1.2。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>All three servers have the write. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>三台都有这次写入。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>三台都有这次写入。截至 3.9.5，ZooKeeper 仍未修复该缺陷；这里的修复是 ZabLab 自己加的。</translation>
     </message>
     <message>
         <source>ack-outlives-trunc in 3.8.6: a write that is on only one disk is committed and then lost</source>
-        <translation>3.8.6 里的 ack-outlives-trunc：只在一块磁盘上的写入被提交，然后丢失</translation>
+        <translation>3.8.6 里的 ack-outlives-trunc：写入只在一台落盘就提交，随后丢失</translation>
     </message>
     <message>
         <source>The risk: a write that is on only one disk can be committed and then lost. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>可能的后果：一次写入只在一台服务器的磁盘上就被提交，然后丢失。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>可能的后果：一次写入只在一台服务器上落盘就提交了，随后丢失。所有服务器启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>Yes. The old ACK plus S3&apos;s own ACK formed a quorum, so S3 committed 1.2 and replied to C1. But 1.2 is only on S3&apos;s disk, because S2 is still rewriting it. Now all three servers lose power, and then S1 and S2 restart.</source>
-        <translation>算：加上 S3 自己的 ACK，1.2 已过半。它被提交，C1 也得到了应答。可是只有 S3 的磁盘上有它：S2 还在重新写。现在全部断电；S1 和 S2 启动。</translation>
+        <translation>算：加上 S3 自己的 ACK，1.2 已过半。于是 1.2 提交，C1 也收到了应答。可是真正落盘的只有 S3，S2 还在重新写盘。现在全部断电；S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>Neither the new leader nor its follower has 1.2, so /x is lost. This violates leaderLogCompleteness. Now S3 comes back.</source>
-        <translation>两台分别成为 leader 和 follower，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 回来。</translation>
+        <translation>两台分别成为 leader 和 follower，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>S3 had to truncate 1.2, too. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>S3 也只好截掉 1.2。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>S3 也只好截掉 1.2。截至 3.9.5，ZooKeeper 仍未修复该缺陷。</translation>
     </message>
     <message>
         <source>vote-forgets-log fixed: the committed write survives</source>
@@ -12624,15 +12624,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The transaction and the epoch are now on S1&apos;s disk. Next, S3 is cut off before UPTODATE arrives, and S2 comes back with epoch 2 and zxid 2.1. Which epoch and zxid will S1 put in its vote?</source>
-        <translation>新的 epoch 和 2.1 都已在 S1 上落盘。UPTODATE 还没有到，S3 的网络就断了。S2 回来：epoch 2，还有 2.1。S1 的选票上会写什么？</translation>
+        <translation>新的 epoch 和 2.1 都已在 S1 上落盘。UPTODATE 还没有到，S3 的网络就断了。S2 重新加入，它的 epoch 是 2，也有 2.1。S1 的选票上会写什么？</translation>
     </message>
     <message>
         <source>S1 voted with epoch 3 and zxid 2.1, because it reread its log when it stopped following. Now S3 comes back.</source>
-        <translation>写的是 epoch 3 和 2.1：角色结束时，S1 重新读取了日志。现在 S3 回来。</translation>
+        <translation>写的是 epoch 3 和 2.1：退出 follower 角色时，S1 重新读取了日志。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>All three servers have 2.1. The fix (3.9.3): committed transactions are applied before the epoch is written.</source>
-        <translation>大家都有 2.1。修复（3.9.3）：先应用已提交的内容，再写 epoch。</translation>
+        <translation>三台都有 2.1。修复（3.9.3）：先应用已提交的内容，再写 epoch。</translation>
     </message>
     <message>
         <source>vote-forgets-log in 3.8.6: a committed write is deleted everywhere</source>
@@ -12640,11 +12640,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The risk: a write can be truncated even after it has reached two of three disks and the client has received a reply. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>可能的后果：一次写入已在三块磁盘中的两块上，客户端也得到了应答，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 发起连接，创建会话的事务将是 2.1。</translation>
+        <translation>可能的后果：一次写入已在三台中的两台落盘，客户端也收到了应答，却被截掉了。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S1 voted with epoch 3 and zxid 1.1: its tree didn&apos;t have 2.1 yet, and it never checked its log. S1 won with its newer epoch and made S2 truncate 2.1. This violates committedLogDurability. Now S3 comes back.</source>
-        <translation>写的是 epoch 3 和 1.1：2.1 还没应用到树上，而 S1 没有查看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 回来。</translation>
+        <translation>写的是 epoch 3 和 1.1：2.1 还没应用到数据树上，而 S1 没有查看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 重新加入。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. The fix (3.9.3): committed transactions are applied before the epoch is written.</source>
@@ -12656,15 +12656,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
-        <translation>同样的经过，但没有这个缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
+        <translation>同样的场景，这次没有该缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 has been elected. A new leader starts by writing a snapshot of its tree, and S3&apos;s snapshot includes 1.2. Next, both servers lose power before S1 hears about 1.2. Then S1 and S2 start.</source>
-        <translation>S3 当选。新 leader 先把自己的树写成快照，1.2 就在里面。S1 还没有收到 1.2，两台又都断电了。S1 和 S2 启动。</translation>
+        <translation>S3 当选。新 leader 先把自己的数据树写成快照，1.2 就在里面。S1 还没有收到 1.2，两台又都断电了。S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>Yes. S3 deleted the snapshot that contained data newer than 1.1 and loaded an older one. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>没有了：S3 删掉了内容超过 1.1 的快照，改读更旧的一份。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>没有了：S3 删掉了比 1.1 新的快照，改为加载较旧的一份。截至 3.9.5，ZooKeeper 仍未修复该缺陷；这里的修复是 ZabLab 自己加的。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1549 in 3.8.6: an uncommitted write comes back on one server</source>
@@ -12672,35 +12672,35 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: an uncommitted write reappeared on one server even after it was truncated. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
-        <translation>故障现象：一次从未提交过的写入又回来了，只在三台服务器中的一台上，尽管 leader 已要求这台服务器把它截掉。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
+        <translation>故障现象：leader 已要求截掉一次未提交的写入，这次写入却又在一台服务器上出现。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
         <source>No. S3 truncated its log but then loaded its newest snapshot, which still contains 1.2. So S3 has a transaction that its leader doesn&apos;t have, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 身为 follower，却有 leader 没有的事务：processConsistency 被违反。截至 3.9.5，ZooKeeper 仍未修复该缺陷。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2846 fixed: every server has all the committed writes and no others</source>
-        <translation>ZOOKEEPER-2846 修复后：每台服务器都有已提交的写入，也只有这些</translation>
+        <translation>ZOOKEEPER-2846 修复后：各服务器只保留已提交的写入，且一个不缺</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
-        <translation>同样的经过，但没有这个缺陷。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
+        <translation>同样的场景，这次没有该缺陷。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 is the leader. It doesn&apos;t know about transaction 1.2 in S3&apos;s log, so it has sent S3 a snapshot containing 1.1 and 2.1. Next, C1 opens a session on S2 (transaction 3.1).</source>
-        <translation>S2 是 leader。S3 有 1.2，而 S2 没有，所以 S2 发送了快照，里面是 1.1 和 2.1。C1 连接到 S2；创建会话的事务将是 3.1。</translation>
+        <translation>S2 是 leader。S3 有 1.2，而 S2 没有，所以 S2 发送了快照，里面是 1.1 和 2.1。接下来 C1 在 S2 上创建会话（事务 3.1）。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2846 in 3.8.6: a server gets an uncommitted write and misses a committed one</source>
-        <translation>3.8.6 里的 ZOOKEEPER-2846：一台服务器得到未提交的写入，却缺少已提交的</translation>
+        <translation>3.8.6 里的 ZOOKEEPER-2846：一台服务器收到未提交的写入，却缺少已提交的</translation>
     </message>
     <message>
         <source>The symptom: a server received a write that was never committed and missed one that was. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
-        <translation>故障现象：一台服务器收到了从未提交过的一次写入，却没有收到提交过的另一次。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
+        <translation>故障现象：一台服务器收到了一次从未提交的写入，却漏掉了一次已提交的写入。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 found 1.2 and 3.1 but not 2.1, which came in the snapshot. So S1 applied the uncommitted 1.2 and will never see 2.1, violating PrefixConsistency. The bug is still unfixed in 3.9.5. Setting snapshotSizeFactor=-1 stops a leader from syncing from its log.</source>
-        <translation>S3 找到 1.2 和 3.1，却没有随快照来的 2.1。于是 S1 应用了未提交的 1.2，却永远见不到 2.1：PrefixConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会从磁盘日志向其他服务器同步。</translation>
+        <translation>S3 找到 1.2 和 3.1，却找不到随快照同步来的 2.1。于是 S1 应用了未提交的 1.2，却永远收不到 2.1：PrefixConsistency 被违反。截至 3.9.5，ZooKeeper 仍未修复该缺陷；设置 snapshotSizeFactor=-1，leader 就不会从磁盘日志向其他服务器同步。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4712 fixed: all servers have the same znodes</source>
@@ -12712,19 +12712,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>1.2 is committed, but S1 is still writing it to disk, with 1.3 next in the queue. S2 has never heard of 1.3. Now S3 loses power, and C1 crashes. Which zxid will S1 put in its vote?</source>
-        <translation>1.2 已提交；S1 的磁盘还在写它。在 S1 那里，1.3 排在它后面，S2 则从未收到过 1.3。现在 S3 断电，C1 也停止了。S1 的选票上会写什么？</translation>
+        <translation>1.2 已提交，但在 S1 上还没写完盘，1.3 排在其后。S2 则从未收到过 1.3。现在 S3 断电，C1 也停止了。S1 的选票上会写什么？</translation>
     </message>
     <message>
         <source>S1 doesn&apos;t vote yet. It waits for 1.2 and 1.3 to reach its disk first.</source>
-        <translation>S1 还不投票：1.2 和 1.3 必须先写到它的磁盘上。</translation>
+        <translation>S1 还不投票：1.2 和 1.3 必须先落盘。</translation>
     </message>
     <message>
         <source>There is a new leader, and C2 has opened a session. That transaction, 2.1, is committed and in S1&apos;s log. Now S1 loses power and restarts. S2 loses its quorum, so a new election begins.</source>
-        <translation>有了新 leader，C2 的会话 2.1 也提交了。S1 的日志里有它。现在 S1 断电，再重新启动；S2 失去过半支持，也去寻找 leader。</translation>
+        <translation>新 leader 已选出。创建 C2 会话的事务 2.1 已提交，也记入了 S1 的日志。现在 S1 断电，再重新启动；S2 失去过半支持，于是重新选举。</translation>
     </message>
     <message>
         <source>The trees match: S1 voted with zxid 1.3, won the election, and replicated 1.3. The fix (3.9.3): a server finishes all disk writes before it returns to leader election.</source>
-        <translation>三台一致：S1 带着 1.3 参加选举，当上 leader，把 1.3 同步给了其他服务器。修复（3.9.3）：磁盘写完，角色才结束。</translation>
+        <translation>三台数据一致：S1 带着 1.3 参加选举，当上 leader，把 1.3 同步给了其他服务器。修复（3.9.3）：等写盘全部完成，才重新参加选举。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4712 in 3.8.6: an uncommitted znode comes back on one server</source>
@@ -12732,11 +12732,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a znode that was never committed reappeared on just one server. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>故障现象：一个从未提交过的 znode 又回来了，而且只在一台服务器上。所有服务器启动。C1 发起连接，创建会话的事务将是 1.1。</translation>
+        <translation>故障现象：一个从未提交过的 znode 重新出现，而且只有一台服务器上有。所有服务器启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S1 votes with zxid 1.2 right away instead of waiting for its disk. The vote leaves out 1.3, but the old logging thread will still write that transaction.</source>
-        <translation>S1 不等写盘完成，立刻用 1.2 投票。选票里没有 1.3，而原来写日志的线程还会把它写下来。</translation>
+        <translation>S1 不等写盘完成，立刻用 1.2 投票。选票里没有 1.3，而原来写日志的线程仍会把 1.3 写入磁盘。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-5094 fixed: the committed write is on every server</source>
@@ -12744,19 +12744,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
-        <translation>同样的经过，但没有这个缺陷。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
+        <translation>同样的场景，这次没有该缺陷。之前的一次故障后，S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
         <source>S3 is the leader. It sent S1 a TRUNC to 1.1, then 1.3 with its COMMIT, then NEWLEADER. S1 will apply 1.3 right away but won&apos;t save it to disk until NEWLEADER arrives. The connection will break before then. What state will S1 be in?</source>
-        <translation>S3 是 leader。它向 S1 发送了 TRUNC 到 1.1，然后是 1.3 和它的 COMMIT，最后是 NEWLEADER。S1 立刻把 1.3 应用到树上；NEWLEADER 到来时，快照会把它保存下来。可是在那之前连接会断开。那时 S1 有什么？</translation>
+        <translation>S3 是 leader。它先让 S1 截断到 1.1（TRUNC），再发 1.3 及其 COMMIT，最后发 NEWLEADER。S1 立刻把 1.3 应用到数据树上，但要收到 NEWLEADER 才存盘，而连接会在此之前断开。那时 S1 上有哪些数据？</translation>
     </message>
     <message>
         <source>S1 has discarded its tree and reloaded it from disk, so it will report 1.1 as its last zxid. S3 will send 1.3 again, followed by a new write, 2.1. Then S1 loses power and restarts.</source>
-        <translation>S1 丢弃内存中的树，从磁盘重新加载，只到 1.1，也会如实报告。S3 再次发送 1.3，下一次写将是 2.1。然后 S1 断电，再重新启动。</translation>
+        <translation>S1 丢弃内存中的数据树，从磁盘重新加载，只到 1.1，也会如实报告。S3 再次发送 1.3，下一个事务将是 2.1。然后 S1 断电，再重新启动。</translation>
     </message>
     <message>
         <source>S1&apos;s log contains 1.1, 1.3, and 2.1, and all the trees match. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>S1 的日志是 1.1、1.3、2.1，所有的树都一样。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>S1 的日志是 1.1、1.3、2.1，所有的数据树都一样。截至 3.9.5，ZooKeeper 仍未修复该缺陷；这里的修复是 ZabLab 自己加的。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-5094 in 3.8.6: a committed write is missing on one server</source>
@@ -12764,11 +12764,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server claimed to have a write that was only in memory, then lost it on restart. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
-        <translation>故障现象：一台服务器把只在内存里的内容当成自己已有的，下次启动时就丢了。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
+        <translation>故障现象：一台服务器声称已有某次写入，其实还没落盘，重启后就丢了。之前的一次故障后，S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
         <source>S1&apos;s log contains 1.1 and 2.1. S3 compares only the last zxid, so it sends nothing. S1 is a follower even though it lacks 1.3, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>S1 的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>S1 的日志是 1.1、2.1。S3 只比较最后的 zxid，认为无需补发：S1 缺了 1.3 却成了 follower，processConsistency 被违反。截至 3.9.5，ZooKeeper 仍未修复该缺陷。</translation>
     </message>
     <message>
         <source>A full disk</source>
@@ -12776,7 +12776,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2&apos;s disk fills up. No one will notice until the next write. S1 and S3 form a majority without S2.</source>
-        <translation>S2 的磁盘写满了。下一次写入之前谁也不会察觉。没有 S2，S1 和 S3 也已过半。</translation>
+        <translation>S2 的磁盘写满了。下一次写入之前谁也不会察觉。即使不算 S2，S1 和 S3 也已过半。</translation>
     </message>
     <message>
         <source>The logging thread has exited, but the process is still running. S2 stops being a follower and starts looking for a leader.</source>
@@ -12784,7 +12784,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 keeps finding the leader but can&apos;t rejoin, because its disk is too full to write the log. The rest of the ensemble keeps working.</source>
-        <translation>S2 一次又一次找到 leader，但磁盘已满，写不了日志，无法重新加入。集群的其余部分照常工作。</translation>
+        <translation>S2 一次又一次找到 leader，但磁盘已满，写不了日志，无法重新加入。其余服务器照常工作。</translation>
     </message>
     <message>
         <source>Someone frees up disk space. Nothing needs to be restarted.</source>
@@ -12804,7 +12804,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Then all the servers are stopped and restored from last night&apos;s backup. They resume in an older epoch than the one C1 has already seen.</source>
-        <translation>后来全部停机，并恢复了昨夜的备份。服务器退回到了 C1 早已经历过的 epoch。</translation>
+        <translation>后来全部停机，并恢复了昨夜的备份。服务器退回了旧 epoch，比 C1 见过的还旧。</translation>
     </message>
     <message>
         <source>C1 has seen a zxid that no server has. Every server refuses the connection so that C1 never sees older data, and C1 keeps retrying forever.</source>
@@ -12824,7 +12824,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 goes down. Next, C1 creates /order. S1 and S2 form a majority, so they will be able to commit it.</source>
-        <translation>S3 停机，然后 C1 会创建 /order。S1 和 S2 已过半：足以提交它。</translation>
+        <translation>S3 停机，然后 C1 会创建 /order。S1 和 S2 已过半，足以提交这次写入。</translation>
     </message>
     <message>
         <source>Both servers stop. Someone deletes all of ZooKeeper&apos;s files on S1, a commonly suggested fix for a server that won&apos;t start.</source>
@@ -12840,7 +12840,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No. S3 is already the leader, so S2 had to truncate everything that S3 doesn&apos;t have. A committed write has been lost. With db.autocreate=false, S1&apos;s vote would not have counted.</source>
-        <translation>不会：现在 S3 是 leader，S2 只得截掉 S3 没有的内容。一个已提交的写入没有了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
+        <translation>不会：现在 S3 是 leader，S2 只得截掉 S3 没有的内容。已提交的写入就这样丢了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
     </message>
     <message>
         <source>From three servers to five in one step</source>
@@ -12852,15 +12852,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The new servers become followers and receive all the data. But they aren&apos;t in the leader&apos;s configuration, so their ACKs don&apos;t count.</source>
-        <translation>新的两台开始跟随，并同步了全部数据。但 leader 的配置里没有它们，所以它们的 ACK 不算数。</translation>
+        <translation>两台新服务器开始跟随 leader，并同步了全部数据。但 leader 的配置里没有它们，所以它们的 ACK 不算数。</translation>
     </message>
     <message>
         <source>One at a time, the original servers are restarted with the new configuration. S3 goes down first. S1 and S2 will elect a leader, because their configuration needs only two votes out of three.</source>
-        <translation>旧的几台依次换上新列表。S3 是第一台，先停机。S1 和 S2 会选出 leader：对它们来说，三台中有两台就够了。</translation>
+        <translation>原有的服务器逐台换上新配置。S3 是第一台，先停机。S1 和 S2 会选出 leader：按旧配置，三台中有两台就够了。</translation>
     </message>
     <message>
         <source>S2 is the leader now. S3 will return with the new configuration, in which S3, S4, and S5 are a majority. Can they elect a leader too?</source>
-        <translation>现在 S2 是 leader。S3 将带着新列表回来：S3、S4 和 S5 是五台中的三台。它们也能选出 leader 吗？</translation>
+        <translation>现在 S2 是 leader。S3 将按新配置启动：S3、S4 和 S5 在五台中已过半。这三台也能选出 leader 吗？</translation>
     </message>
     <message>
         <source>Yes. S5 and S2 are now both leaders, even though no link was cut. Each will commit writes that the other never sees. Adding one server at a time avoids this, because any two majorities then overlap.</source>
@@ -12872,15 +12872,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a server whose disk briefly filled up recovered on its own but permanently lost a transaction. Now all servers start.</source>
-        <translation>故障现象：一台服务器的磁盘满了片刻，它自己恢复了，却永远丢了一个事务。所有服务器启动。</translation>
+        <translation>故障现象：一台服务器的磁盘满了片刻，之后自行恢复，却永久丢失了一个事务。所有服务器启动。</translation>
     </message>
     <message>
         <source>S1 couldn&apos;t write 1.1, but its disk now has free space again. C1 is creating /a, which will be transaction 1.2. S2 and S3 have written 1.1, so it is committed anyway. What will S1 do with the COMMIT for 1.1?</source>
-        <translation>S1 磁盘已满，没能写下 1.1，片刻之后才腾出空间。C1 创建 /a，它将是 1.2。但 S2 和 S3 已经写下 1.1，所以它已提交。S1 会怎样处理这个 COMMIT？</translation>
+        <translation>S1 磁盘已满，没能写下 1.1，片刻之后才腾出空间。C1 创建 /a（事务 1.2）。但 S2 和 S3 已经写下 1.1，所以 1.1 照样提交了。S1 会怎样处理 1.1 的 COMMIT？</translation>
     </message>
     <message>
         <source>S1&apos;s log contains only 1.2. S1 is a follower even though it lacks 1.1, which violates processConsistency. ZooKeeper still has this bug as of 3.9.5.</source>
-        <translation>S1 的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。直到 3.9.5 都没有版本修复它。</translation>
+        <translation>S1 的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。截至 3.9.5，各发布版都没有修复。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4882 in 3.8.6: a committed write is missing on one server</source>
@@ -12888,11 +12888,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now all servers start.</source>
-        <translation>同样的经过，但没有这个缺陷。所有服务器启动。</translation>
+        <translation>同样的场景，这次没有该缺陷。所有服务器启动。</translation>
     </message>
     <message>
         <source>S1 has 1.1 and 1.2, like the other servers. The fix (so far only in ZooKeeper&apos;s main branch): if the tree is ahead of the log, the server reloads the tree from disk.</source>
-        <translation>S1 有 1.1 和 1.2，和其他服务器一样。修复（目前只在主分支里）：比日志更新的树要从磁盘重新读入。</translation>
+        <translation>S1 有 1.1 和 1.2，和其他服务器一样。修复（目前只在主分支里）：如果数据树比日志新，就从磁盘重新加载。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4882 fixed: the committed write is on every server</source>
@@ -12900,7 +12900,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a new leader failed to send a committed transaction to its follower. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>故障现象：一台服务器有一个已提交的事务，当上 leader，却没有把它同步给其他服务器。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>故障现象：新 leader 没有把一个已提交的事务同步给其他服务器。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 is the leader and has sent 1.2 to S2 in a DIFF. Now S3 loses power, and S1 starts. S2 will become the leader because its log is longer. What will S2 send to S1?</source>
@@ -12908,15 +12908,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 sent nothing. DIFFs are built from the committedLog, and 1.2 is only in S2&apos;s tree and on its disk. S1 is a follower even though it lacks 1.2. Next, C1 opens a session, which adds one more transaction.</source>
-        <translation>S2 什么也没发。DIFF 由 committedLog 生成，而 1.2 只在 S2 的树里和磁盘上。S1 缺了 1.2 却成了 follower。接下来 C1 创建会话，这是下一个事务。</translation>
+        <translation>S2 什么也没发。DIFF 由 committedLog 生成，而 1.2 只在 S2 的数据树里和磁盘上。S1 缺了 1.2 却成了 follower。接下来 C1 创建会话，这是下一个事务。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4925 in 3.9.3: a server never gets a committed write</source>
-        <translation>3.9.3 里的 ZOOKEEPER-4925：一台服务器始终得不到一次已提交的写入</translation>
+        <translation>3.9.3 里的 ZOOKEEPER-4925：一台服务器始终收不到一次已提交的写入</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>同样的经过，但没有这个缺陷。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>同样的场景，这次没有该缺陷。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 sent 1.2. DIFFs are built from the committedLog, and 1.2 is in it. Next, C1 opens a session, which adds one more transaction.</source>
@@ -12928,27 +12928,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4925 fixed: every server gets the write</source>
-        <translation>ZOOKEEPER-4925 修复后：每台服务器都得到这次写入</translation>
+        <translation>ZOOKEEPER-4925 修复后：每台服务器都收到这次写入</translation>
     </message>
     <message>
         <source>trunc-leaves-gap in 3.8.6: a server never gets a committed write</source>
-        <translation>3.8.6 里的 trunc-leaves-gap：一台服务器始终得不到一次已提交的写入</translation>
+        <translation>3.8.6 里的 trunc-leaves-gap：一台服务器始终收不到一次已提交的写入</translation>
     </message>
     <message>
         <source>The symptom: a leader sent a follower every transaction but one. After an earlier failure, S3 has 1.2 but not 1.3, S1 and S2 have 1.3 but not 1.2, and S4 has neither. Now S1, S2, and S3 start.</source>
-        <translation>故障现象：leader 同步数据时，唯独漏掉了一个事务。这些磁盘来自一次更早的事故：S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
+        <translation>故障现象：leader 同步数据时，唯独漏掉了一个事务。之前的一次故障后，S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 is the leader. It told S3 to truncate to 1.1 and then sent 1.3. C1 has opened a session (transaction 2.1). Now S2 loses power, and S4 starts with only 1.1. S3 will become the leader. What will it send to S4?</source>
-        <translation>S2 是 leader，先给 S3 发了截断到 1.1 的 TRUNC，然后是 1.3。C1 已连接：创建会话的事务是 2.1。现在 S2 断电，只有 1.1 的 S4 启动。S3 将当 leader。它会给 S4 发什么？</translation>
+        <translation>S2 是 leader，先让 S3 截断到 1.1（TRUNC），再发送 1.3。C1 已创建会话（事务 2.1）。现在 S2 断电，只有 1.1 的 S4 启动。S3 将当 leader。它会给 S4 发什么？</translation>
     </message>
     <message>
         <source>trunc-leaves-gap fixed: every server gets the write</source>
-        <translation>trunc-leaves-gap 修复后：每台服务器都得到这次写入</translation>
+        <translation>trunc-leaves-gap 修复后：每台服务器都收到这次写入</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.2 but not 1.3. S1 and S2 have 1.3 but not 1.2. S4 has neither. Now S1, S2, and S3 start.</source>
-        <translation>同样的经过，但没有这个缺陷。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
+        <translation>同样的场景，这次没有该缺陷。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 sent both 1.3 and 2.1. The fix (3.9.4): transactions received during synchronization are also added to the committedLog.</source>
@@ -12968,7 +12968,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S5 picks epoch 1, which is higher than any epoch its quorum has accepted.</source>
-        <translation>S5 选定 epoch 1：比支持它的过半服务器承诺过的 epoch 都大。</translation>
+        <translation>S5 选定 epoch 1：支持它的过半服务器承诺过的 epoch 都比这个小。</translation>
     </message>
     <message>
         <source>The second write has only one ACK so far. Next, the leader crashes. Will the write be lost?</source>
@@ -13052,7 +13052,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The round only shows which votes belong together. A server forgets its round when it shuts down or crashes.</source>
-        <translation>轮次只说明哪些选票属于同一次选举。进程一结束，服务器就忘掉轮次。</translation>
+        <translation>轮次只说明哪些选票属于同一次选举。它只保存在内存里，进程一结束就没了。</translation>
     </message>
     <message>
         <source>What number does the next write get?</source>
@@ -13116,7 +13116,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The order isn&apos;t committed, and C1 has no reply yet. Next, S3 crashes. Will the order be kept or lost?</source>
-        <translation>订单尚未提交，C1 也没有得到应答。接下来 S3 崩溃，订单会保留还是丢失？</translation>
+        <translation>订单尚未提交，C1 也没有收到应答。接下来 S3 崩溃，订单会保留还是丢失？</translation>
     </message>
     <message>
         <source>The order is kept. The new leader, S2, had the order in its log, and a new leader commits its entire log.</source>
@@ -13136,7 +13136,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, S2 crashes, and again C1 gets no reply. Will this order be kept or lost?</source>
-        <translation>接下来 S2 崩溃，C1 又没有得到应答。这份订单会保留还是丢失？</translation>
+        <translation>接下来 S2 崩溃，C1 又没有收到应答。这份订单会保留还是丢失？</translation>
     </message>
     <message>
         <source>The order is lost, because the new leader, S3, never had it. C1 got the same error as before: CONNECTIONLOSS.</source>
@@ -13168,11 +13168,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 has seen 1.5. Next, C2 switches to S1, which is only at 1.4. Will S1 accept the connection?</source>
-        <translation>C2 见过 1.5。接下来它转连 S1，而 S1 只到 1.4。S1 会接受 C2 吗？</translation>
+        <translation>C2 见过 1.5。接下来它改连 S1，而 S1 只到 1.4。S1 会接受 C2 吗？</translation>
     </message>
     <message>
         <source>C3 has seen only 1.4. Next, C3 switches to S2, which is already at 1.5. Will S2 accept the connection?</source>
-        <translation>C3 只见过 1.4。接下来它转连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
+        <translation>C3 只见过 1.4。接下来它改连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
     </message>
     <message>
         <source>What ends a session?</source>
@@ -13188,7 +13188,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The session timed out, and the leader, S2, closed it with a write. /here is gone on S2, but not yet on S1.</source>
-        <translation>超时时间已过，leader S2 用一次写入关闭了会话。S2 上的 /here 已删除，S1 上的还在。</translation>
+        <translation>超时时间已过，leader S2 发起一次写入，关闭了会话。S2 上的 /here 已删除，S1 上的还在。</translation>
     </message>
     <message>
         <source>What does a watch report, and how often?</source>
@@ -13208,7 +13208,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, C1&apos;s main thread reads /b. Will it get a reply while the callback is still running?</source>
-        <translation>接下来 C1 的主线程读取 /b。回调还没结束，它能得到应答吗？</translation>
+        <translation>接下来 C1 的主线程读取 /b。回调还没结束，它能收到应答吗？</translation>
     </message>
     <message>
         <source>The first callback has finished, and the one for /b has started, 5 seconds late. Hand off slow work to another thread.</source>
@@ -13396,7 +13396,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is cut off, and S3 crashed before 1.1 reached its disk. S3 has restarted and will form a quorum with S2. Will the new leader know about 1.1?</source>
-        <translation>S1 的网络断了。S3 在 1.1 落盘之前崩溃；它重新启动，与 S2 一起过半。新的 leader 会知道 1.1 吗？</translation>
+        <translation>S1 的网络断了。S3 在 1.1 落盘之前崩溃；它重启后，加上 S2 已过半。新 leader 会有 1.1 吗？</translation>
     </message>
     <message>
         <source>The link between S1 and S2 has a 700 ms delay, so a vote can be out of date by the time it arrives. The two servers form a quorum and have 6 s to elect a leader.</source>
@@ -13404,11 +13404,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 and S2 have heard from S3, which has the largest id, and have sent each other their votes for S3. These votes are still in flight. Now S3 crashes.</source>
-        <translation>S1 和 S2 都收到了 myid 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
+        <translation>S1 和 S2 都收到了 myid 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在传输中。现在 S3 崩溃。</translation>
     </message>
     <message>
         <source>In this run, they do, so S3 wins again even though it is down. The new votes for S3 will be delayed too and won&apos;t arrive until the third round. Can S1 and S2 ever elect a leader that is running?</source>
-        <translation>规则关闭后，旧选票照样计入，已经崩溃的 S3 再次胜出。而这一轮投给 S3 的选票，又会在第三轮才到达。S1 和 S2 还能选出其中一台吗？</translation>
+        <translation>规则关闭后，旧选票照样计入，已经崩溃的 S3 再次胜出。而这一轮投给 S3 的选票，又会在第三轮才到达。S1 和 S2 还能选出可用的 leader 吗？</translation>
     </message>
     <message>
         <source>S3 is the leader of epoch 1. S1 has accepted that epoch and is a follower. Nothing has been written yet. Now S3 is cut off, and S1 crashes.</source>
@@ -13428,7 +13428,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 crashed before anything arrived. It has restarted and will form a quorum with S2. Will their leader have the data that clients could read on S3?</source>
-        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。客户端已从 S3 读得到的数据，新 leader 会有吗？</translation>
+        <translation>S1 还什么都没收到就崩溃了。它重新启动，S2 也一起启动，两台已过半。客户端在 S3 上已能读到的数据，新 leader 会有吗？</translation>
     </message>
     <message>
         <source>The network has split in half, and each side has two votes. Can either side elect a leader?</source>
@@ -13436,7 +13436,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 sent only 2.1. A DIFF is built from the committedLog, which lacks the transaction sent with the TRUNC. S4 applied 2.1 right after 1.1, violating PrefixConsistency. The fix (3.9.4) adds such transactions to the committedLog.</source>
-        <translation>只有 2.1：DIFF 由 S3 的 committedLog 生成，而 TRUNC 之后收到的事务不在其中。S4 在 1.1 之后直接应用了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
+        <translation>只有 2.1：DIFF 由 S3 的 committedLog 生成，而 TRUNC 之后收到的事务不在其中。S4 在 1.1 之后直接应用了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也加入 committedLog。</translation>
     </message>
     <message>
         <source>Both writes succeeded, with zxids 2.1 and 2.2. Now the leader crashes, and S2 starts. Which epoch will the next leader choose?</source>
@@ -13448,11 +13448,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The next zxid is 2.0, because the counter overflowed into the epoch. S3 and S1 logged and acknowledged the write, but a counter of 0 means NEWLEADER, which is never committed. C1 will never get a reply. Now C2 sends a write. Will it succeed?</source>
-        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 永远等不到应答。现在 C2 写一次，能成功吗？</translation>
+        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都已记入日志并确认，可计数器为 0 的提议会被当作 NEWLEADER，永远不会提交。C1 永远等不到应答。现在 C2 写入一次，能成功吗？</translation>
     </message>
     <message>
         <source>S2, which has only 1.1, has been elected. Now S3 comes back and reports 1.2 as its last zxid. S2 will send TRUNC, telling S3 to drop everything after 1.1. Will that get rid of 1.2?</source>
-        <translation>S2 当选，它只有 1.1。现在 S3 回来，报告 1.2。S2 会发送 TRUNC：把日志截到 1.1。这样 1.2 就没有了吗？</translation>
+        <translation>S2 当选，它只有 1.1。现在 S3 重新加入，报告自己的日志到 1.2。S2 会发送 TRUNC：把日志截到 1.1。这样 1.2 就没有了吗？</translation>
     </message>
     <message>
         <source>1.3 is committed. S1 is back, and its last zxid is 1.2. The leader has sent a DIFF header that announces 1.3, followed by the transaction itself. But the connection will break after the header. What will S1&apos;s last zxid be?</source>
@@ -13460,15 +13460,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 reported the same last zxid as the leader, 1.3, so the leader sent nothing, and /alive is still on S1. Now S2 is cut off, leaving S1 as the only follower. Next, C2 opens a session (transaction 1.4).</source>
-        <translation>S1 报告自己已到 1.3，与 leader 相同，所以 leader 什么也不发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 发起连接，创建会话的事务将是 1.4。</translation>
+        <translation>S1 报告自己已到 1.3，与 leader 相同，所以 leader 什么也不发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。接下来 C2 创建会话（事务 1.4）。</translation>
     </message>
     <message>
         <source>S2 is the leader of epoch 2 and has committed 2.1. S3 has stepped down and applied the rest of its log to its tree, so it will report 1.2 as its last zxid. Now the partition heals. What will S2 send to S3?</source>
-        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 已退位。角色结束时，树会补上日志的末尾：S3 报告自己到 1.2。现在它的网络恢复了。S2 会发什么给它？</translation>
+        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 已退位。退位时 S3 应用了日志里剩余的事务，所以会报告自己已到 1.2。现在网络恢复。S2 会给 S3 发什么？</translation>
     </message>
     <message>
         <source>No. The snapshot is newer than 1.2, and replay starts after the snapshot. The fix (3.4.12, 3.5.4, 3.6.0): a server that stops leading or following applies the rest of its log to its tree before it votes.</source>
-        <translation>没有回来：快照比 1.2 新，启动时从快照之后开始重放。修复（3.4.12、3.5.4、3.6.0）就是一步：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
+        <translation>没有再出现：快照比 1.2 新，启动时从快照之后开始重放。修复（3.4.12、3.5.4、3.6.0）很简单：服务器退出原角色时，先应用日志里剩余的事务，再投票。</translation>
     </message>
     <message>
         <source>S2 is the leader of epoch 2 and has committed 2.1. S3 has stepped down. Its vote carries its tree&apos;s last zxid, 1.1, even though its log also contains 1.2. Now the partition heals. What will S2 send to S3?</source>
@@ -13476,15 +13476,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has 1.1, 2.1, and 3.1, just like S2. Now S2 crashes, and S1 joins with only 1.1. S3 will become the leader and search its log for the transactions that S1 is missing. What will S3 find?</source>
-        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，S1 来了，只有 1.1。S3 将成为 leader，并从自己的日志里找 S1 缺少的事务。日志里有什么？</translation>
+        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，只有 1.1 的 S1 加入。S3 将成为 leader，并从自己的日志里找 S1 缺少的事务。日志里有什么？</translation>
     </message>
     <message>
         <source>S3 found only 3.1, because it started a new log after the snapshot. That log doesn&apos;t go back to 1.1, so S1 got a snapshot, too. This fix is ZabLab&apos;s own: ZooKeeper still has the bug as of 3.9.5.</source>
-        <translation>只有 3.1：收到快照后，S3 另起了一份日志，接不上 1.1，所以 S1 收到的也是快照。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+        <translation>只有 3.1：收到快照后，S3 另起了一份日志，接不上 1.1，所以 S1 收到的也是快照。截至 3.9.5，ZooKeeper 仍未修复该缺陷；这里的修复是 ZabLab 自己加的。</translation>
     </message>
     <message>
         <source>S3 takes the snapshot right away, while /a is still 1, and queues NEWLEADER behind it. Now C1 sets /a to 2 and then to 3. Which value will S2 end up with?</source>
-        <translation>S3 立刻读取树，其中 /a = 1，NEWLEADER 排在它后面。现在 C1 写 /a = 2，再写 /a = 3。S2 会得到哪个值？</translation>
+        <translation>S3 立刻生成快照（此时 /a = 1），NEWLEADER 排在快照后面。现在 C1 写 /a = 2，再写 /a = 3。最终 S2 上 /a 的值是多少？</translation>
     </message>
     <message>
         <source>S2 received the snapshot and then both writes in order, so it has /a = 3. Now S2 loses power and restarts.</source>
@@ -13492,31 +13492,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The snapshot included 1.4 (/a = 3), but S2 applied 1.3 on top of it, setting /a back to 2. On receiving NEWLEADER, S2 saved that tree as its snapshot for 1.4. Now, before S2 can reapply 1.4, it loses power and restarts.</source>
-        <translation>S2 拿到 1.4 的树，其中 /a = 3，又在上面执行了 1.3：/a 又成了 2。收到 NEWLEADER 时，S2 把这棵树存为 1.4 的快照，却还没有再执行 1.4。现在 S2 断电，再重新启动。</translation>
+        <translation>S2 收到的快照已包含 1.4（/a = 3），随后却又应用了 1.3，/a 变回了 2。收到 NEWLEADER 时，S2 把这棵树存为 1.4 的快照，却还没有再执行 1.4。现在 S2 断电，再重新启动。</translation>
     </message>
     <message>
         <source>S2 reported the same last zxid as the leader, 1.4, so the DIFF was empty and S2 is stuck with /a = 2. Next, every server applies one more write, 1.5.</source>
-        <translation>S2 报告自己到 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。接下来是新的事务 1.5，所有服务器都会执行它。</translation>
+        <translation>S2 报告自己已到 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。接下来是新的事务 1.5，所有服务器都会执行它。</translation>
     </message>
     <message>
         <source>The servers applied the same transactions but have different trees, violating sameHistorySameTree. The fix (3.5.5, 3.6.0): the leader sends the snapshot before it queues NEWLEADER, so any newer transaction comes after NEWLEADER and is logged.</source>
-        <translation>各服务器应用了同样的事务，数据树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
+        <translation>各服务器应用了同样的事务，数据树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，这样比快照新的事务都排在 NEWLEADER 后面，会记入日志。</translation>
     </message>
     <message>
         <source>The symptom: clients read data that then disappeared in a power failure. Only S3 has 1.2, the last write of an earlier leader. Now S1 and S3 start. The new leader must replicate 1.2 to a quorum before serving clients.</source>
-        <translation>故障现象：客户端已经读得到的数据，下一次断电之后就没有了。只有 S3 有 1.2，那是前任 leader 的最后一次写入。S1 和 S3 启动。带着 1.2 当选的 leader，必须先把它同步给过半服务器，才能提供服务。</translation>
+        <translation>故障现象：客户端已读到的数据，断电后却丢失了。前任 leader 的最后一个事务 1.2 只在 S3 上。S1 和 S3 启动。带着 1.2 当选的 leader，必须先把它同步给过半服务器，才能提供服务。</translation>
     </message>
     <message>
         <source>Yes, S3 joined on the first try. On NEWLEADER, it wrote everything to disk. When a COMMIT arrived before UPTODATE, S3 set it aside and applied it after synchronization.</source>
-        <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以 S3 一次就加入成功。</translation>
+        <translation>收到 NEWLEADER 时 S3 把收到的事务全部写盘。UPTODATE 之前到达的 COMMIT 先暂存起来，等 S3 开始服务才执行。所以 S3 一次就加入成功。</translation>
     </message>
     <message>
         <source>S1 replayed its log: 1.1, 1.2, 1.3, and 2.1. As a result, /lost exists only on S1, which violates processConsistency. The fix (3.9.3): a server finishes all disk writes before it returns to leader election.</source>
-        <translation>S1 的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：磁盘写完，角色才结束。</translation>
+        <translation>S1 的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：等写盘全部完成，才重新参加选举。</translation>
     </message>
     <message>
         <source>With this order, no data is lost. But a quorum of servers went too long without a leader, which violates leaderElected. The ZOOKEEPER-4685 bug demo shows that violation.</source>
-        <translation>这种顺序什么也不会丢。但是已经过半，却没有及时选出 leader：这正是 leaderElected 所禁止的，ZOOKEEPER-4685 的缺陷演示里可以看到它怎样被违反。</translation>
+        <translation>这种顺序不会丢数据。但过半服务器在运行，却迟迟没有 leader，leaderElected 被违反。详见 ZOOKEEPER-4685 的缺陷演示。</translation>
     </message>
     <message>
         <source>This is the correct order: nothing is lost, and nothing hangs. A server that claims to be in an epoch has that epoch&apos;s history on disk. leaderLogCompleteness depends on this.</source>
@@ -13524,7 +13524,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1&apos;s disk is now full. Next, C1 opens a session (transaction 1.1).</source>
-        <translation>现在 S1 的磁盘满了，C1 连接：创建会话的事务将是 1.1。</translation>
+        <translation>现在 S1 的磁盘满了，C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S1 applied 1.1 to its tree and then stopped following. Since 1.1 isn&apos;t in its log, S1 reloaded the tree from disk and will report an empty history. S3 will send 1.1 and 1.2. Then S1 restarts.</source>
@@ -13540,7 +13540,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1&apos;s tree includes 1.3, but only 1.1 is on disk. S1 keeps its tree and will report 1.3 as its last zxid, so S3 will send nothing. The next write, 2.1, will follow 1.1 in S1&apos;s log. Then S1 loses power and restarts.</source>
-        <translation>内存里是 1.3，磁盘上是 1.1。S1 保留它的树，会报告 1.3。S3 没有什么要补的，下一个事务 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
+        <translation>S1 的内存里已到 1.3，磁盘上只到 1.1。S1 沿用数据树，会报告已到 1.3，于是 S3 不再补发，下一个事务 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
     </message>
     <message>
         <source>The callback for the asynchronous request runs only after the watcher returns. The SendThread has kept sending pings, so the session is still alive.</source>
@@ -13548,7 +13548,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>When the connection breaks, any requests still in flight fail. Their results are queued ahead of the Disconnected event.</source>
-        <translation>连接断开时还在途中的调用会失败，这些应答在队列里排在 Disconnected 事件之前。</translation>
+        <translation>连接断开时尚未完成的调用会失败，这些应答在队列里排在 Disconnected 事件之前。</translation>
     </message>
     <message>
         <source>C1 deletes it, and both clients wake up and continue. A client that arrives later doesn&apos;t wait at all.</source>
@@ -13572,7 +13572,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>When the first callback returns, the waiting events will be delivered in order. The event for /b will be first, 5 seconds late.</source>
-        <translation>第一个回调结束后，其余事件将按到达的先后依次进行：先是 /b，晚了 5 秒。</translation>
+        <translation>第一个回调结束后，其余事件将按到达的先后依次处理：先是 /b，晚了 5 秒。</translation>
     </message>
     <message>
         <source>The leader crashes: what do ZooKeeper and Eureka clients notice?</source>
@@ -13596,7 +13596,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, the network splits. S1, S2, and their clients will be on one side, and S3, S4, and S5 on the other. C3, on the larger side, will also crash.</source>
-        <translation>接下来是网络分区：S1、S2 和位于它们旁边的客户端在一边，S3、S4、S5 在另一边。随后，那一边的 C3 将崩溃。</translation>
+        <translation>接下来是网络分区：S1、S2 和位于它们旁边的客户端在一边，S3、S4、S5 在另一边。随后，多数派一边的 C3 将崩溃。</translation>
     </message>
     <message>
         <source>Eureka still gives C5 a list from the client-side cache. Some instances on it are unreachable, and one has crashed. The client has to try them one by one until it gets a reply.</source>
@@ -13608,7 +13608,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The ZooKeeper sessions on the minority side have expired. Those clients have to open new sessions before their recipes can register them again.</source>
-        <translation>少数派一边的 ZooKeeper 会话已过期。那里的客户端需要建立新会话，并由各自的典型应用（recipe）重新注册。</translation>
+        <translation>少数派一边的 ZooKeeper 会话已过期。那里的客户端需要建立新会话，然后才能重新注册。</translation>
     </message>
     <message>
         <source>Half of the instances crash at once. To Eureka, this looks just like a network failure. It would rather list stale instances than none, so it stops evicting them.</source>
@@ -13636,11 +13636,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1&apos;s last zxid is older than any transaction in the leader&apos;s memory. When S1 starts, the leader will read the missing transactions from its log on disk.</source>
-        <translation>S1 缺少的事务比 leader 内存里保留的还早。S1 启动后，leader 将改从磁盘上的事务日志读取。</translation>
+        <translation>S1 缺少的事务太旧，leader 的内存里已经没有了。S1 启动后，leader 将改从磁盘上的事务日志读取。</translation>
     </message>
     <message>
         <source>Some of the transactions that S1 missed are no longer in the leader&apos;s memory, and syncing from the on-disk log is disabled here. So S1 will receive the whole tree.</source>
-        <translation>S1 缺少的事务早于 leader 内存中最旧的事务，而这里关闭了读取磁盘日志。所以 S1 将收到整棵 znode 树。</translation>
+        <translation>S1 缺少的事务早于 leader 内存中最旧的事务，而这里又禁用了从磁盘日志同步。所以 S1 将收到整棵 znode 树。</translation>
     </message>
     <message>
         <source>S3 wakes up and still believes that it is the leader of epoch 1, but it has no followers left. It will soon notice and become a follower itself.</source>
@@ -13656,15 +13656,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three of the five servers elect S3. Then S3 crashes. The other two start a second election round, but they can&apos;t form a quorum.</source>
-        <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但不过半。</translation>
+        <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但无法过半。</translation>
     </message>
     <message>
         <source>C1&apos;s server crashes. C1 can&apos;t tell whether its session is still alive, so it steps down immediately. The clients have no leader until C1 reconnects.</source>
-        <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在：它立刻放弃 leader 身份。这段时间没有 leader。</translation>
+        <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在，所以立刻放弃 leader 身份。这段时间没有 leader。</translation>
     </message>
     <message>
         <source>Eight clients want the lock /locks/chain. Each will create an ephemeral sequential znode, and the client with the lowest sequence number will get the lock.</source>
-        <translation>八个客户端想要锁 /locks/chain。每个都将创建一个临时顺序节点，编号最小的持有锁。</translation>
+        <translation>八个客户端申请锁 /locks/chain。每个都将创建一个临时顺序节点，编号最小的持有锁。</translation>
     </message>
     <message>
         <source>Next, C1 releases the lock. Only C2 is watching C1&apos;s znode, so it will take just one notification and one read for C2 to get the lock.</source>
@@ -13672,7 +13672,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, the clients do the same thing with a naive lock. All seven waiting clients will watch the holder&apos;s znode.</source>
-        <translation>接下来换成朴素锁再来一遍：等待的七个客户端将全都监听持有者。</translation>
+        <translation>接下来换成朴素做法再来一遍：等待的七个客户端将全都监听持有者。</translation>
     </message>
     <message>
         <source>Next, C1 releases the lock. All seven clients will wake up and read the children, but only one will get the lock. The other six will go back to watching the new holder.</source>
@@ -13700,7 +13700,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 releases the lock, and C1 gets it. But C1&apos;s znode belongs to the old session, which no one is keeping alive.</source>
-        <translation>C2 释放锁，C1 获得了锁，凭的却是旧会话的节点，而那个会话已经无人维持。</translation>
+        <translation>C2 释放锁，C1 获得了锁。但 C1 的节点属于旧会话，而旧会话已经没有心跳了。</translation>
     </message>
     <message>
         <source>The disks on S1 and S2 are now slow. S3 proposes C1&apos;s create and waits for an ACK from either follower. Before one arrives, S1 crashes.</source>
@@ -13712,15 +13712,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 releases its lock, and 199 clients are notified and read the children. Only one gets the lock. The rest woke up for nothing and have to set a new watch.</source>
-        <translation>C2 释放锁，199 个客户端得到通知，各自读取子节点并重新监听：除了一个，其余都白读一场。</translation>
+        <translation>C2 释放锁，199 个客户端收到通知，各自读取子节点并重新监听：除了一个，其余都白读一场。</translation>
     </message>
     <message>
         <source>C1 requests a lock. The create is applied, but S1 crashes before it can reply, so C1 doesn&apos;t know whether the create succeeded.</source>
-        <translation>C1 请求一把锁。它的 create 已经执行，但 S1 在应答之前崩溃了：结果未知。</translation>
+        <translation>C1 申请锁。它的 create 已经执行，但 S1 在应答之前崩溃了：结果未知。</translation>
     </message>
     <message>
         <source>C2 will also request the lock, read the children, and find C1 ahead of it. But C1 will delete its znode before C2 can set a watch on it.</source>
-        <translation>C2 也将请求锁，读取子节点，发现前面是 C1。C2 还没来得及设置监听，C1 就会删除自己的 znode。</translation>
+        <translation>C2 也将申请锁，读取子节点，发现前面是 C1。C2 还没来得及设置监听，C1 就会删除自己的 znode。</translation>
     </message>
     <message>
         <source>Only one notification arrived, so there is one entry in the EventThread&apos;s queue. The three watchers are called one after another, and each takes a second.</source>
@@ -13740,11 +13740,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 is frozen in a long garbage collection pause. The connection is still open and the kernel still receives packets for it, but C1 sends no pings.</source>
-        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但不再发 ping。</translation>
+        <translation>C1 因长时间的垃圾回收停顿而冻结。连接还在，内核仍在收包，但 C1 不再发 ping。</translation>
     </message>
     <message>
         <source>The write is applied anyway. The session also survives, because the server received the pings even though it didn&apos;t reply to them.</source>
-        <translation>写入仍然执行了，会话也还在：ping 虽然没有得到应答，但服务器已经收到。</translation>
+        <translation>写入仍然执行了，会话也还在：ping 虽然没有收到应答，但服务器已经收到。</translation>
     </message>
     <message>
         <source>Next, S4 and S5 come back with the uncommitted proposal still in their logs. Both logs will be truncated to match the leader&apos;s.</source>
@@ -13776,11 +13776,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, S1 and S2 come back and then freeze, so they will accept connections but never reply. C1 will give up on each one after a third of its session timeout.</source>
-        <translation>接下来 S1 和 S2 重新启动后就被冻结：它们会接受连接，但不应答。每台 C1 只等三分之一的超时时间，就换下一台。</translation>
+        <translation>接下来 S1 和 S2 重新启动后就被冻结：它们会接受连接，但不应答。C1 对每台只等三分之一的超时时间，就换下一台。</translation>
     </message>
     <message>
         <source>C1&apos;s process crashes. That closes its connection but not its session, so its ephemeral znode stays.</source>
-        <translation>C1 的进程崩溃了。这会关闭它的连接，但不会关闭它的会话：它的临时节点仍在。</translation>
+        <translation>C1 的进程崩溃了。连接随之关闭，但会话还在，所以临时节点也还在。</translation>
     </message>
     <message>
         <source>Next, S1 comes back. Every transaction that S1 missed is still in the leader&apos;s memory, so the leader will send only those transactions.</source>
@@ -13816,7 +13816,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader has collected the accepted epochs from a quorum and added 1 to the highest one. The result is epoch 1.</source>
-        <translation>leader 已向过半服务器询问 acceptedEpoch，取最大的加一：epoch 1。</translation>
+        <translation>leader 已收集过半服务器的 acceptedEpoch，取最大的加一：epoch 1。</translation>
     </message>
     <message>
         <source>C1 releases its lock, and only one client is notified. Each client will hold the lock briefly and pass it on, until all two hundred have had a turn.</source>
@@ -13828,7 +13828,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A write that returned OK is safe. A write that got no reply may be kept or lost. To find out, the client must sync and read.</source>
-        <translation>得到 OK 应答的写入不会丢。没有应答的写入可能保留，也可能丢失：客户端要先 sync 再读取。</translation>
+        <translation>收到 OK 应答的写入不会丢。没有应答的写入可能保留，也可能丢失：客户端要先 sync 再读取。</translation>
     </message>
     <message>
         <source>All servers apply the same writes in the same order. A client may lag, but within a session it never goes back in time.</source>
@@ -13840,11 +13840,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 has applied 1.4 but skipped 1.3, which violates PrefixConsistency. Now S2 comes back. Will /alive ever be deleted?</source>
-        <translation>S1 应用了 1.4，却从未应用过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
+        <translation>S1 应用了 1.4，却从未应用过 1.3：PrefixConsistency 被违反。现在 S2 重新加入。/alive 会消失吗？</translation>
     </message>
     <message>
         <source>On NEWLEADER, S3 logged the pending proposals and cleared its list of them. Then a COMMIT arrived before UPTODATE, and S3 couldn&apos;t find the proposal, so it had to start over. This keeps happening, which violates treesConverge. When will S3 manage to join?</source>
-        <translation>S3 先收到在途的提议，再收到 NEWLEADER，于是把提议全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
+        <translation>S3 先收到待提交的提议，再收到 NEWLEADER，于是把提议全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到对应的提议，只好从头再来，如此反复。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
     </message>
     <message>
         <source>Yes. S3 mistook the first ACK for the NEWLEADER ACK and ignored it because its zxid was wrong. A quorum is running, but no leader is established, and C1 can&apos;t connect. This violates leaderElected. How long will it last?</source>
@@ -13864,7 +13864,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both ensembles have committed the write. With four servers, the leader sent more packets and waited for one more ACK.</source>
-        <translation>两边都已提交。四台服务器的那一边，leader 发送的数据包更多，还多等了一个 ACK。</translation>
+        <translation>两边都已提交。四台服务器的集群里，leader 发送的数据包更多，还多等了一个 ACK。</translation>
     </message>
     <message>
         <source>S1 has crashed, but both ensembles have committed another write, because 2 of 3 and 3 of 4 are still quorums.</source>
@@ -13888,7 +13888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>One branch has three voters. The other adds two observers, S4 and S5, which are 50 ms away. In that branch, C2 is connected to S4.</source>
-        <translation>一边是三台参与投票的服务器，另一边再加两台 observer。S4 和 S5 远在 50 毫秒之外，C2 连在 S4 上。</translation>
+        <translation>一边是三台参与投票的服务器，另一边再加两台 observer。S4 和 S5 离得远，延迟 50 毫秒，C2 连在 S4 上。</translation>
     </message>
     <message>
         <source>Next, C1 writes in both branches. Will the distant observers slow down the write?</source>
@@ -13896,7 +13896,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No. C1 already has its reply in both branches. Observers do cost extra packets, though: an INFORM to each one is still in flight.</source>
-        <translation>不会：两边的 C1 都已收到应答。observer 的代价是数据包：发给每台 observer 的 INFORM 还在路上。</translation>
+        <translation>不会：两边的 C1 都已收到应答。observer 的代价是多发数据包：发给每台 observer 的 INFORM 还在传输中。</translation>
     </message>
     <message>
         <source>Next, S2 crashes as well. Counting the observers, three of the five servers will still be running. Is that a quorum?</source>
@@ -13960,11 +13960,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the last entry in each log. Many students pick S2. Ask them what the number before the dot means.</source>
-        <translation>指出三份日志的末尾。很多人会选 S2：问问他们点号前面的数是什么意思。</translation>
+        <translation>让学生看三份日志的末尾。很多人会选 S2：问问他们点号前面的数是什么意思。</translation>
     </message>
     <message>
         <source>It takes five servers to survive two crashes. Press N to compare “Three servers” with the “Five servers” branch.</source>
-        <translation>要经受两次崩溃，得有第五台服务器。按 N 键，把“五台服务器”这个分支放到三台旁边。</translation>
+        <translation>要容忍两台崩溃，得有五台服务器。按 N 键，把“五台服务器”分支与三台的并排对比。</translation>
     </message>
     <message>
         <source>S1, the smallest id</source>
@@ -14012,7 +14012,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the five disks. Students who know two-phase commit will pick all five. Ask them what happens if one server fails.</source>
-        <translation>指一指五块磁盘。学过两阶段提交的会选五个：问问他们，那样的话坏一台会怎样。</translation>
+        <translation>让学生看五块磁盘。学过两阶段提交的会选五个：问问他们，那样的话坏一台会怎样。</translation>
     </message>
     <message>
         <source>Yes, it is lost</source>
@@ -14036,7 +14036,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the ACK count, then to the followers&apos; logs. Most students say it is lost because it isn&apos;t committed.</source>
-        <translation>先指 ACK 的计数，再指各 follower 的日志。多数人会说丢了，理由是还没提交。</translation>
+        <translation>先让学生看 ACK 的计数，再看各 follower 的日志。多数人会说丢了，理由是还没提交。</translation>
     </message>
     <message>
         <source>S4 remains the leader</source>
@@ -14084,7 +14084,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the count next to S1&apos;s vote: one so far, two needed. Some students will want to wait for S3. Ask them what happens if S3 never starts.</source>
-        <translation>指出 S1 选票旁的计数：已有一票，需要两票。问问要等 S3 的人：S3 要是永远不来呢？</translation>
+        <translation>让学生看 S1 选票旁的计数：已有一票，需要两票。问问要等 S3 的人：S3 要是永远不来呢？</translation>
     </message>
     <message>
         <source>S3 takes over as leader</source>
@@ -14104,7 +14104,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The previous answer tempts the class to pick S3. Point to the states of S1 and S2: neither is LOOKING.</source>
-        <translation>上一题的答案会诱使大家选 S3。指出 S1 和 S2 的状态：都不是 LOOKING。</translation>
+        <translation>上一题的答案会诱使大家选 S3。让学生看 S1 和 S2 的状态：都不是 LOOKING。</translation>
     </message>
     <message>
         <source>S3&apos;s log also ends at 2.2, so the id breaks the tie</source>
@@ -14132,7 +14132,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to S2 and S3: both logs now end at 2.2. After the previous answer, some students think the id never matters.</source>
-        <translation>指出 S2 和 S3：现在都到 2.2。做完上一题，有人会以为 myid 从来不起作用。</translation>
+        <translation>让学生看 S2 和 S3：现在都到 2.2。做完上一题，有人会以为 myid 从来不起作用。</translation>
     </message>
     <message>
         <source>S2, with the newer round</source>
@@ -14164,7 +14164,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the round next to S2&apos;s vote, then to the end of each log. Students who have read about ZooKeeper tend to pick S2.</source>
-        <translation>先指 S2 选票旁的轮次，再指两份日志的末尾。看过资料的人往往会选 S2。</translation>
+        <translation>先让学生看 S2 选票旁的轮次，再看两份日志的末尾。看过资料的人往往会选 S2。</translation>
     </message>
     <message>
         <source>zxid 1.6</source>
@@ -14200,7 +14200,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the two logs, which end at 1.5, and to S2&apos;s epoch. Students who noticed the epoch are likely to pick 2.6.</source>
-        <translation>指出两份都到 1.5 的日志，再指 S2 的 epoch。注意到 epoch 的人多半会选 2.6。</translation>
+        <translation>让学生看两份都到 1.5 的日志，再看 S2 的 epoch。注意到 epoch 的人多半会选 2.6。</translation>
     </message>
     <message>
         <source>Study guides say that the epoch goes up by one and the counter resets to 0. In fact, the first write has a counter of 1, and epochs can be skipped: a leader that fails early still uses one up.</source>
@@ -14232,7 +14232,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the ends of S1&apos;s and S3&apos;s logs. S3 has the larger id and the larger counter, but neither helps.</source>
-        <translation>指出 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
+        <translation>让学生看 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
     </message>
     <message>
         <source>About two seconds</source>
@@ -14248,7 +14248,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to S1&apos;s slow disk. If students say two seconds, ask them whether a slow server should do more harm than a crashed one.</source>
-        <translation>指出 S1 的慢磁盘。问问选两秒的人：一台慢的服务器，难道比一台崩溃的危害还大？</translation>
+        <translation>让学生看 S1 的慢磁盘。问问选两秒的人：一台慢的服务器，难道比一台崩溃的危害还大？</translation>
     </message>
     <message>
         <source>Yes, that ACK is enough</source>
@@ -14272,7 +14272,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the slow disks on S1 and S3. Most students count the leader because it has the write in memory.</source>
-        <translation>指出 S1 和 S3 的慢磁盘。多数人会把 leader 算作一个，因为写入已在它的内存里。</translation>
+        <translation>让学生看 S1 和 S3 的慢磁盘。多数人会把 leader 算作一个，因为写入已在它的内存里。</translation>
     </message>
     <message>
         <source>Study guides say “more than half of the ACKs.” What it really takes is ACKs from more than half of all voters, and the leader counts itself only once the write is on its own disk.</source>
@@ -14308,7 +14308,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to one server&apos;s log and then to its tree. Most students say two, because two servers make a quorum.</source>
-        <translation>指出同一台服务器的日志和 znode 树。多数人会选两棵，因为两台就是过半。</translation>
+        <translation>让学生看同一台服务器的日志和 znode 树。多数人会选两棵，因为两台就是过半。</translation>
     </message>
     <message>
         <source>Next, C1 creates /b, /c, and /d. Will these writes commit even though S1 receives nothing?</source>
@@ -14332,7 +14332,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the cut link. Some students think that preserving order means waiting for everyone. Have them watch the packets addressed to S1.</source>
-        <translation>指出被切断的链路。有人以为保证顺序就得等所有人：让他们留意发给 S1 的数据包。</translation>
+        <translation>让学生看被切断的链路。有人以为保证顺序就得等所有人：让他们留意发给 S1 的数据包。</translation>
     </message>
     <message>
         <source>Less than 0.1 seconds</source>
@@ -14356,7 +14356,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the two fast disks. Students who remember the slow disk in lesson 5 will expect a fast write here, too.</source>
-        <translation>指出两块快磁盘。还记得第 5 课那块慢磁盘的人，会以为这次也很快。</translation>
+        <translation>让学生看两块快磁盘。还记得第 5 课那块慢磁盘的人，会以为这次也很快。</translation>
     </message>
     <message>
         <source>One leader: still S4</source>
@@ -14388,7 +14388,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the leader, S4, and count the servers on its side aloud. If students pick S4, ask how S1 and S2 would know that it is still running.</source>
-        <translation>指出 leader S4，数一数它这边有几台。问问选 S4 的人：S1 和 S2 怎么知道它还在运行？</translation>
+        <translation>让学生看 leader S4，数一数它这边有几台。问问选 S4 的人：S1 和 S2 怎么知道它还在运行？</translation>
     </message>
     <message>
         <source>S2 wins; the payment is lost</source>
@@ -14432,7 +14432,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the order in all three logs and to the two ACKs in flight. Most students say it is lost, because a database would roll it back.</source>
-        <translation>指出三份日志里的订单，以及途中的两个 ACK。多数人会说丢失：换成数据库就回滚了。</translation>
+        <translation>让学生看三份日志里的订单，以及途中的两个 ACK。多数人会说丢失：换成数据库就回滚了。</translation>
     </message>
     <message>
         <source>Study guides say that a new leader discards uncommitted writes. It discards only the writes that are missing from its own log, and commits the rest.</source>
@@ -14448,7 +14448,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>the second create is sequential, so C1 gets two pizzas</source>
-        <translation>第二次创建的是顺序节点，于是 C1 得到两份比萨</translation>
+        <translation>第二次创建的是顺序节点，结果 C1 订了两份比萨</translation>
     </message>
     <message>
         <source>NODEEXISTS, an error</source>
@@ -14456,7 +14456,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to C1&apos;s last reply, then to the trees. Some students expect ZooKeeper to recognize a retry, but it doesn&apos;t.</source>
-        <translation>先指 C1 上一次收到的应答，再指 znode 树。有人以为 ZooKeeper 能认出重试：它认不出。</translation>
+        <translation>先让学生看 C1 上一次收到的应答，再看 znode 树。有人以为 ZooKeeper 能认出重试：它认不出。</translation>
     </message>
     <message>
         <source>A write that the leader has accepted is never lost.</source>
@@ -14472,7 +14472,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the cut links and to the only log that contains /cola. Because the pizza order survived, many students expect this one to survive too.</source>
-        <translation>指出被切断的链路，以及唯一有 /cola 的那份日志。有了比萨的先例，很多人会说保留。</translation>
+        <translation>让学生看被切断的链路，以及唯一有 /cola 的那份日志。有了比萨的先例，很多人会说保留。</translation>
     </message>
     <message>
         <source>Both writes</source>
@@ -14496,7 +14496,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to both leaders and their epochs, 1 and 2. Students who have heard of split brain will say that both writes commit.</source>
-        <translation>指出两个 leader 和它们的 epoch：1 和 2。听说过脑裂的人会说两次都提交。</translation>
+        <translation>让学生看两个 leader 和它们的 epoch：1 和 2。听说过脑裂的人会说两次都提交。</translation>
     </message>
     <message>
         <source>Every server gets it</source>
@@ -14512,7 +14512,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A returning server only adds the writes it missed.</source>
-        <translation>回来的服务器只需补上缺的部分。</translation>
+        <translation>重新加入的服务器只需补上缺的部分。</translation>
     </message>
     <message>
         <source>No server keeps it</source>
@@ -14564,7 +14564,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the price in each tree and to the COMMIT in flight. Students who have learned that ZooKeeper is consistent will say 20.</source>
-        <translation>指出每棵树里的价格，以及途中的 COMMIT。背过“ZooKeeper 是强一致的”的人会选 20。</translation>
+        <translation>让学生看每棵树里的价格，以及途中的 COMMIT。背过“ZooKeeper 是强一致的”的人会选 20。</translation>
     </message>
     <message>
         <source>Study guides say that reads are served by the client&apos;s own server. They leave out the consequence: the data may be stale.</source>
@@ -14624,7 +14624,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the last zxid C2 has seen, then to S1&apos;s zxid. After lesson 11, many students think that any stale value is allowed.</source>
-        <translation>指出 C2 见过的 zxid 和 S1 的 zxid。学完第 11 课，很多人以为读到多旧的值都可以。</translation>
+        <translation>让学生看 C2 见过的 zxid 和 S1 的 zxid。学完第 11 课，很多人以为读到多旧的值都可以。</translation>
     </message>
     <message>
         <source>C3 first writes 1.6, which doesn&apos;t reach S2, so C3 is ahead</source>
@@ -14632,7 +14632,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the two zxids again: this time the server is ahead. Some students conclude that the two must be equal.</source>
-        <translation>再指一次两个 zxid：这回大小反过来了。有人会以为两者必须相等。</translation>
+        <translation>再让学生看一次两个 zxid：这回大小反过来了。有人会以为两者必须相等。</translation>
     </message>
     <message>
         <source>Some study guides get this backward: they say that a client with a lower zxid cannot connect.</source>
@@ -14684,7 +14684,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the watch on S2 and to the value that C2 read. Students who know message queues will expect the new value.</source>
-        <translation>指出 S2 上的监听，以及 C2 读到的值。用过消息队列的人会以为新值会推送过来。</translation>
+        <translation>让学生看 S2 上的监听，以及 C2 读到的值。用过消息队列的人会以为新值会推送过来。</translation>
     </message>
     <message>
         <source>Yes, C2 gets an event</source>
@@ -14708,7 +14708,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The watch is gone from S2, but don&apos;t point that out yet. Few students notice, because most think of a watch as a subscription.</source>
-        <translation>先别指：S2 上的监听已经没了，很少有人注意到。多数人把监听当成了订阅。</translation>
+        <translation>先别点破：S2 上的监听已经没了，很少有人注意到。多数人把监听当成了订阅。</translation>
     </message>
     <message>
         <source>C1&apos;s main thread created a ZooKeeper client, which has two threads. SendThread talks to S1, and EventThread calls watchers.</source>
@@ -14752,11 +14752,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the EventThread, which is running the callback for /a. Students who know thread pools will expect a second callback to run in parallel.</source>
-        <translation>指出 EventThread：/a 的回调正在运行。熟悉线程池的人会以为第二个回调能同时运行。</translation>
+        <translation>让学生看 EventThread：/a 的回调正在运行。熟悉线程池的人会以为第二个回调能同时运行。</translation>
     </message>
     <message>
         <source>Yes, it gets one right away</source>
-        <translation>能，马上得到应答</translation>
+        <translation>能，马上收到应答</translation>
     </message>
     <message>
         <source>No, the reply has to wait too</source>
@@ -14776,7 +14776,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to both threads: one is busy, and one is idle. After the previous answer, many students think that everything has to wait.</source>
-        <translation>指出两个线程：一个忙，一个闲。做完上一题，很多人会以为什么都得等。</translation>
+        <translation>让学生看两个线程：一个忙，一个闲。做完上一题，很多人会以为什么都得等。</translation>
     </message>
     <message>
         <source>all waiting clients watch the holder, which causes the herd effect</source>
@@ -14804,7 +14804,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to C3, in the middle of the queue. If students say yes, ask them what C2 is doing at that moment.</source>
-        <translation>指出排在中间的 C3。问问选“是”的人：那一刻 C2 在做什么？</translation>
+        <translation>让学生看排在中间的 C3。问问选“是”的人：那一刻 C2 在做什么？</translation>
     </message>
     <message>
         <source>Only C1 thinks so</source>
@@ -14876,7 +14876,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to C1&apos;s token and to the latest token the printer has seen. Some students want C1 to check first, but it could freeze right after the check.</source>
-        <translation>指出 C1 的令牌，以及打印机见过的最新令牌。有人会说让 C1 先检查一下：可它也可能刚检查完就被冻结。</translation>
+        <translation>让学生看 C1 的令牌，以及打印机见过的最新令牌。有人会说让 C1 先检查一下：可它也可能刚检查完就被冻结。</translation>
     </message>
     <message>
         <source>Both registries</source>
@@ -14912,7 +14912,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 asked for a 1-second timeout and owns /short. C2 asked for 5 minutes and owns /long. A tick is 2 seconds.</source>
-        <translation>C1 要求 1 秒的超时，拥有 /short。C2 要求 5 分钟，拥有 /long。一个 tick 是 2 秒。</translation>
+        <translation>C1 申请 1 秒的超时，创建了 /short。C2 申请 5 分钟，创建了 /long。一个 tick 是 2 秒。</translation>
     </message>
     <message>
         <source>Next, both clients crash. Will /short still be there 3 seconds later?</source>
@@ -14936,7 +14936,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 asked for 5 minutes. Will /long still be there 40 seconds from now?</source>
-        <translation>C2 要求的是 5 分钟。再过 40 秒，/long 还在吗？</translation>
+        <translation>C2 申请的是 5 分钟。再过 40 秒，/long 还在吗？</translation>
     </message>
     <message>
         <source>A session timeout has no upper limit.</source>
@@ -14976,7 +14976,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1&apos;s session has expired, so its znode is gone, and C2 holds the lock. After a crash, the lock is stuck until the timeout.</source>
-        <translation>C1 的会话过期了，它的 znode 被删除，C2 拿到了锁。一次崩溃，要让其他客户端等一个会话超时。</translation>
+        <translation>C1 的会话过期了，它的 znode 被删除，C2 拿到了锁。持有者一崩溃，其他客户端就得等到它的会话超时。</translation>
     </message>
     <message>
         <source>Does the largest zxid always win?</source>
@@ -14984,7 +14984,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 was the leader in epoch 1, and its log ends at 1.9. S1 and S3 moved on to epoch 2 without S2, but their logs end at 1.2.</source>
-        <translation>S2 曾是 epoch 1 的 leader，日志到 1.9。S1 和 S3 在没有它的情况下进入了 epoch 2，但日志只到 1.2。</translation>
+        <translation>S2 曾是 epoch 1 的 leader，日志到 1.9。S1 和 S3 撇开它进入了 epoch 2，但日志只到 1.2。</translation>
     </message>
     <message>
         <source>Next, all three start together. Who will become the leader?</source>
@@ -15012,7 +15012,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Does a write have to reach more than half of the followers?</source>
-        <translation>一次写入必须到达超过一半的 follower 吗？</translation>
+        <translation>一次写入必须同步到超过一半的 follower 吗？</translation>
     </message>
     <message>
         <source>S5 is the leader and has four followers. Two of them, S1 and S2, have disks that now take 5 seconds per write.</source>
@@ -15020,7 +15020,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only half of the followers are fast. Next, C1 creates /a. How long will C1 wait?</source>
-        <translation>只有一半的 follower 是快的。接下来 C1 创建 /a。C1 要等多久？</translation>
+        <translation>只有一半 follower 的磁盘是快的。接下来 C1 创建 /a。C1 要等多久？</translation>
     </message>
     <message>
         <source>Milliseconds</source>
@@ -15040,11 +15040,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Count the disks. Does the leader have one?</source>
-        <translation>数一数磁盘。leader 自己有没有？</translation>
+        <translation>数一数磁盘。leader 自己的算上了吗？</translation>
     </message>
     <message>
         <source>S1 and S2 now have the write on disk, too. Nobody waited for them.</source>
-        <translation>现在 S1 和 S2 也写入了磁盘。谁都没有等它们。</translation>
+        <translation>现在 S1 和 S2 也写入了磁盘。这次写入没有等这两台。</translation>
     </message>
     <message>
         <source>If two of three servers are down, does the last one keep serving clients?</source>
@@ -15136,7 +15136,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 has crashed and restarted as C2. Its create request failed with NODEEXISTS, so C2 wrote its data to the existing /shop.</source>
-        <translation>C1 崩溃后重新启动，成了 C2。它的 create 得到 NODEEXISTS，于是 C2 把自己的数据写进了 /shop。</translation>
+        <translation>C1 崩溃后重新启动，成了 C2。它的 create 收到 NODEEXISTS，于是 C2 把自己的数据写进了 /shop。</translation>
     </message>
     <message>
         <source>C2 keeps running, and its session stays alive. Will /shop still be there 15 seconds later?</source>
@@ -15160,7 +15160,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next, all three servers crash. Five seconds later, C2 needs a shop. Will it reach one?</source>
-        <translation>接下来三台服务器全部崩溃。5 秒后 C2 需要一家商店。它能调用到吗？</translation>
+        <translation>接下来三台服务器全部崩溃。5 秒后 C2 要调用一家商店，能调通吗？</translation>
     </message>
     <message>
         <source>Every call between services needs the registry.</source>
@@ -15208,7 +15208,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 gets the old price, 10. A sync doesn&apos;t consult a quorum, and S3 thinks it is the leader, so it replied on its own.</source>
-        <translation>C1 读到旧价格 10。sync 不询问过半服务器，而 S3 以为自己还是 leader，于是自己就应答了。</translation>
+        <translation>C1 读到旧价格 10。sync 不需要过半服务器确认，而 S3 以为自己还是 leader，于是自己就应答了。</translation>
     </message>
     <message>
         <source>S1, S2, and S3 are in one data center. S4 and the leader, S5, are in the other.</source>
@@ -15228,7 +15228,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 is at a third site</source>
-        <translation>S3 在第三个地点</translation>
+        <translation>S3 在第三个机房</translation>
     </message>
     <message>
         <source>Nobody</source>
@@ -15332,7 +15332,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 forwarded the write to the leader, S3. Once the write was committed, S1 applied it and replied to C1.</source>
-        <translation>S1 把写请求转发给了 leader S3，等自己应用了这次提交之后，再应答 C1。</translation>
+        <translation>S1 把写请求转发给了 leader S3，等提交后在本地应用了，再应答 C1。</translation>
     </message>
     <message>
         <source>All writes go through the leader, but no client needs to know which server that is.</source>
@@ -15444,7 +15444,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The stock count is 9. C1&apos;s write raised the version to 1. C2&apos;s write expected version 0, so C2 got BADVERSION.</source>
-        <translation>是 9。C1 的写入把版本变成了 1。C2 的写入针对的是版本 0，所以 C2 得到 BADVERSION。</translation>
+        <translation>最后是 9。C1 的写入把版本变成了 1。C2 的写入针对的是版本 0，所以 C2 收到 BADVERSION。</translation>
     </message>
     <message>
         <source>Next, C1 reconnects with the same session. Which notifications will it get?</source>
@@ -15468,7 +15468,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Press N to compare “Three voters” with the “Five voters” branch. With five voters, writes were slower, but there is still a leader.</source>
-        <translation>按 N 键，把五个投票者放到这三个旁边：它们写得慢一些，但现在仍有 leader。</translation>
+        <translation>按 N 键，与五个投票者的集群并排对比：那边写入慢一些，但现在仍有 leader。</translation>
     </message>
     <message>
         <source>Yes, C2 holds the lock</source>
@@ -15504,7 +15504,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to shop1, which is running and has just served C2. The leader can&apos;t tell a client that is cut off from one that has crashed.</source>
-        <translation>指向 shop1：它还在运行，刚为 C2 提供过服务。leader 分不清客户端是被隔开了，还是崩溃了。</translation>
+        <translation>让学生看 shop1：它还在运行，刚为 C2 提供过服务。leader 分不清客户端是被隔开了，还是崩溃了。</translation>
     </message>
     <message>
         <source>ZooKeeper itself hands the lock to the next client.</source>
@@ -15564,7 +15564,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to /tea in S3&apos;s log. Many students expect a Git-style merge. Ask where /tea would fit in the order of writes.</source>
-        <translation>指出 S3 日志里的 /tea。很多人以为会像 Git 那样合并：问问他们，/tea 该排在写入顺序的哪个位置？</translation>
+        <translation>让学生看 S3 日志里的 /tea。很多人以为会像 Git 那样合并：问问他们，/tea 该排在写入顺序的哪个位置？</translation>
     </message>
     <message>
         <source>S1 refused the connection. C2 has already seen newer data, and on S1 it would see the price go back to 10.</source>
@@ -15576,11 +15576,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/here stays. Creating a session is a write, so the other servers know about it. C1 moved to one of them and kept its session.</source>
-        <translation>/here 还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
+        <translation>/here 还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已改连另一台，会话不变。</translation>
     </message>
     <message>
         <source>/here is still there. No server can know whether a silent client will come back, so the leader waits out the full timeout.</source>
-        <translation>/here 还在。服务器无法知道失联的客户端会不会回来，所以 leader 要等满整个超时时间。</translation>
+        <translation>/here 还在。服务器无法知道失联的客户端会不会回来，所以 leader 要一直等到会话超时。</translation>
     </message>
     <message>
         <source>Now S1 has applied that write, too. /here outlived C1 by about one timeout, and each server deleted it at a different time.</source>
@@ -15596,11 +15596,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 is still waiting. C1&apos;s znode lasts as long as C1&apos;s session, and the leader waits out the full timeout.</source>
-        <translation>C2 还在等。只要 C1 的会话还在，它的 znode 就在，而 leader 要等满整个超时。</translation>
+        <translation>C2 还在等。只要 C1 的会话还在，它的 znode 就在，而 leader 要一直等到会话超时。</translation>
     </message>
     <message>
         <source>C1 gets CONNECTIONLOSS. S3 has all the data, but one out of three is not a quorum. By default, it won&apos;t even serve reads.</source>
-        <translation>C1 得到 CONNECTIONLOSS。S3 有全部数据，但三台中的一台未过半：默认情况下它不再提供服务，连读也不行。</translation>
+        <translation>C1 收到 CONNECTIONLOSS。S3 有全部数据，但三台中的一台未过半：默认情况下它不再提供服务，连读也不行。</translation>
     </message>
     <message>
         <source>S2 is the leader. S1 and S2 saw their connections close, and the election took less than a second.</source>
@@ -15616,7 +15616,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 reached a shop. ZooKeeper didn&apos;t reply, but C2 took the address from its cache and called the shop directly.</source>
-        <translation>C2 调用到了商店。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
+        <translation>C2 调通了商店。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
     </message>
     <message>
         <source>C1 is notified only about /price. A Java client resends its watches. The server sees the price change but no trace of /job.</source>
@@ -15696,7 +15696,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The SendThread is free, so C1 gets its reply right away. C1 sees the new value of /b even before its watcher is notified.</source>
-        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，主线程就已读到 /b 的新值。</translation>
+        <translation>C1 立刻收到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，主线程就已读到 /b 的新值。</translation>
     </message>
     <message>
         <source>There is no leader. S4 and S5 have 2 votes and need 3. They can&apos;t tell whether the other three are down or just cut off.</source>
@@ -15724,7 +15724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to /paid in S1&apos;s log, and show that S2 doesn&apos;t have it. Many students wrongly think that S2 wins and then fetches the payment. A new leader never fetches data from a follower.</source>
-        <translation>指出 S1 日志里的 /paid，以及没有它的 S2。很多人误以为 S2 当选后会把它取过来。新 leader 从不向 follower 取数据。</translation>
+        <translation>让学生看 S1 日志里的 /paid，以及没有它的 S2。很多人误以为 S2 当选后会把它取过来。新 leader 从不向 follower 取数据。</translation>
     </message>
     <message>
         <source>Look at the trees. What does a create request check before it adds a znode?</source>
@@ -15792,11 +15792,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to each registry&apos;s last reply to C2. After lesson 11, many students expect both to reply. But S1 serves reads only while it is following a leader.</source>
-        <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
+        <translation>让学生看两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
     </message>
     <message>
         <source>C1 is running but has been cut off for longer than its timeout. Next, C4 asks ZooKeeper. Is shop1 off the list?</source>
-        <translation>C1 还在运行，但被隔开的时间已超过它的超时时间。接下来 C4 询问 ZooKeeper。shop1 从列表里消失了吗？</translation>
+        <translation>C1 还在运行，但被隔开的时间已超过它的超时时间。接下来 C4 查询 ZooKeeper。shop1 从列表里消失了吗？</translation>
     </message>
     <message>
         <source>A session never expires while its client is running.</source>
@@ -15824,11 +15824,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The epoch is a separate counter that is stored on disk and increases with each new leader. Here, both happen to be 2.</source>
-        <translation>epoch 是另一个计数器，保存在磁盘上：每个新 leader 都得到更大的一个。这里轮次和 epoch 都是 2，只是巧合。</translation>
+        <translation>epoch 是另一个计数器，保存在磁盘上：每换一任 leader 就增大。这里轮次和 epoch 都是 2，只是巧合。</translation>
     </message>
     <message>
         <source>C2 couldn&apos;t reach shop3, so it called shop1, which replied. A list is still useful as long as one shop on it is reachable.</source>
-        <translation>C2 联系不上 shop3，于是调用 shop1，得到了应答。只要列表里有一家商店连得上，列表就有用。</translation>
+        <translation>C2 联系不上 shop3，于是调用 shop1，收到了应答。只要列表里有一家商店连得上，列表就有用。</translation>
     </message>
     <message>
         <source>What would it cost other clients if a crashed client could keep its znodes indefinitely?</source>
@@ -15836,7 +15836,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>It takes a full second. ACKs: 2 so far, 3 needed. If S1 had never been added, the two fast disks would be a quorum.</source>
-        <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。假如当初没有加入 S1，三块磁盘中的两块快的就已过半。</translation>
+        <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。假如当初没有加入 S1，三台里有两台快的，就已过半。</translation>
     </message>
     <message>
         <source>The notification is waiting in a queue. The SendThread received it, but C1&apos;s single EventThread is still busy with /a.</source>
@@ -15856,7 +15856,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum of the old configuration can decide anything.</source>
-        <translation>只要旧配置过半，什么都可以决定。</translation>
+        <translation>只要旧配置过半，任何变更都能通过。</translation>
     </message>
     <message>
         <source>S4 and S5 are started first</source>
@@ -15868,7 +15868,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to S1, S4, and S5: they are a quorum of the five, and none of them has the payment. Data is lost if the configuration changes before the data is copied.</source>
-        <translation>指出 S1、S4 和 S5：在五台中已过半，却都没有这笔付款。先改配置、后传数据，这个顺序会丢数据。</translation>
+        <translation>让学生看 S1、S4 和 S5：在五台中已过半，却都没有这笔付款。先改配置、后传数据，这个顺序会丢数据。</translation>
     </message>
     <message>
         <source>Next, S2 and S3 crash, and S1 comes back with its old data. What will happen to the payment?</source>
@@ -15912,11 +15912,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the two quorums: two out of three (S1 and S2) and three out of five (S3, S4, and S5). They have no server in common.</source>
-        <translation>指出两组过半服务器：三台中的 S1 和 S2，五台中的 S3、S4 和 S5。两组没有共同的服务器。</translation>
+        <translation>让学生看两组过半服务器：三台中的 S1 和 S2，五台中的 S3、S4 和 S5。两组没有共同的服务器。</translation>
     </message>
     <message>
         <source>Each leader has committed a write, and both clients got an OK.</source>
-        <translation>两个 leader 各提交了一次写入，两个客户端都得到了 OK。</translation>
+        <translation>两个 leader 各提交了一次写入，两个客户端都收到了 OK。</translation>
     </message>
     <message>
         <source>Next, S1 and S2 also restart with the new file and follow S5. Will all five servers have the same data?</source>
@@ -15956,11 +15956,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both znodes are created by a single proposal with a single zxid. No reader can see one without the other.</source>
-        <translation>两个 znode，一个提议，一个 zxid。读者不可能只看到其中一个。</translation>
+        <translation>两个 znode 由同一个提议创建，共用一个 zxid。客户端不可能只读到其中一个。</translation>
     </message>
     <message>
         <source>The second operation specified the wrong version, so the first one wasn&apos;t applied either. The failed request still uses up a zxid.</source>
-        <translation>第二部分给出的版本不对，所以第一部分也没有发生。这次失败也占用一个 zxid。</translation>
+        <translation>第二个操作的版本号不对，所以第一个操作也没有生效。失败的请求同样占用一个 zxid。</translation>
     </message>
     <message>
         <source>With the correct version, both znodes changed at once.</source>
@@ -15972,11 +15972,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 is cut off and has lost its leader. After a while, it starts serving again, but only clients that allow read-only mode can connect.</source>
-        <translation>S1 被隔离，失去了 leader。过一会儿它恢复服务，但只服务接受只读服务器的客户端。</translation>
+        <translation>S1 被隔离，失去了 leader。过一会儿它恢复服务，但只有允许只读模式的客户端才能连接。</translation>
     </message>
     <message>
         <source>C2 allows read-only mode. It reads the old price, and its connection state shows that the data may be stale.</source>
-        <translation>C2 接受只读。它读到旧价格，并且从自己的状态知道价格可能是旧的。</translation>
+        <translation>C2 允许只读模式。它读到了旧价格，但从连接状态可以知道数据可能已过时。</translation>
     </message>
     <message>
         <source>The server rejects a write, because writes need a quorum.</source>
@@ -16000,7 +16000,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The trees have diverged for good. Both leaders assigned the same zxids, so S5 sees nothing to send.</source>
-        <translation>znode 树从此不一致。两个 leader 分配了相同的 zxid，所以 S5 认为无需发送任何内容。</translation>
+        <translation>znode 树从此不一致。两个 leader 分配了相同的 zxid，所以 S5 认为不需要同步任何数据。</translation>
     </message>
     <message>
         <source>Where does a write wait inside a server?</source>
@@ -16012,7 +16012,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A sync waits in the same queue as the commits, so a read sent after the sync gets the newest value.</source>
-        <translation>sync 与各次提交在同一个队列中等待。排在它后面的读取得到最新的值。</translation>
+        <translation>sync 与各次提交在同一个队列中等待。排在它后面的读请求能读到最新值。</translation>
     </message>
     <message>
         <source>The leader rejects the change, since only two of the five are up. S1, S4, and S5 could form a quorum that lacks the payment.</source>
@@ -16020,15 +16020,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The right approach is to start the new servers first. They receive all the data but can&apos;t vote yet.</source>
-        <translation>正确的顺序：先启动新服务器。它们得到全部数据，但还不能投票。</translation>
+        <translation>正确的顺序：先启动新服务器。它们同步了全部数据，但还不能投票。</translation>
     </message>
     <message>
         <source>Now the change is committed. That took two quorums: two of three in the old configuration, and three of five in the new one.</source>
-        <translation>现在新配置已提交。它的 ACK 必须在两边都过半：旧的三台中有两台，新的五台中有三台。</translation>
+        <translation>现在新配置已提交。这需要新旧配置都过半确认：旧的三台中有两台，新的五台中有三台。</translation>
     </message>
     <message>
         <source>S4 and S5 are wiped, and S1, S4, and S5 read the new configuration from zoo.cfg</source>
-        <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 得到五台的配置</translation>
+        <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 读到五台的配置</translation>
     </message>
     <message>
         <source>The payment is kept. Three of the five servers had it before the change took effect, and any two quorums share a server.</source>
@@ -16036,7 +16036,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>We want to grow from three servers to five without reconfig. On S4 and S5, zoo.cfg lists all five; on the others, only three.</source>
-        <translation>我们想在不用 reconfig 的情况下，把集群从三台扩到五台。S4 和 S5 的 zoo.cfg 里配置了五台服务器，其他服务器的配置里只有三台。</translation>
+        <translation>现在不用 reconfig，把集群从三台扩到五台。S4 和 S5 的 zoo.cfg 里配置了五台服务器，其他服务器的配置里只有三台。</translation>
     </message>
     <message>
         <source>The old servers get the new file one by one. S3 goes first and is now down. S1 and S2 are still a quorum and have elected S2.</source>
@@ -16048,7 +16048,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to 2.2 in both logs: one zxid, two different writes. No link or disk failed. All we did was edit files and restart.</source>
-        <translation>指出两份日志中的 2.2：同一个 zxid，两次写入。没有链路或磁盘出故障：我们只是改了文件并重启。</translation>
+        <translation>让学生看两份日志中的 2.2：同一个 zxid，两次写入。没有链路或磁盘出故障：我们只是改了文件并重启。</translation>
     </message>
     <message>
         <source>Add one server at a time, and restart every server before adding the next. Or use reconfig, which needs old and new quorums.</source>
@@ -16092,7 +16092,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>New servers get only the writes made after they join.</source>
-        <translation>新服务器只会得到加入之后的写入。</translation>
+        <translation>新服务器只会收到加入之后的写入。</translation>
     </message>
     <message>
         <source>reconfig commits a change only after a quorum of the new configuration has the data. Committing first could lose data.</source>
@@ -16108,15 +16108,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the line from /here to C1, and to the server that C1 is connected to. Many students confuse a session with a TCP connection.</source>
-        <translation>指出 /here 到 C1 的连线，以及 C1 所连接的服务器。很多人把会话当成了 TCP 连接。</translation>
+        <translation>让学生看 /here 到 C1 的连线，以及 C1 所连接的服务器。很多人把会话当成了 TCP 连接。</translation>
     </message>
     <message>
         <source>Point to C1&apos;s session. Expect students to say no, since the server sees the connection close. Ask what this means for a lock.</source>
-        <translation>指出 C1 的会话。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
+        <translation>让学生看 C1 的会话。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
     </message>
     <message>
         <source>To be fair, C4 will learn about shop5 from Eureka within seconds. With Eureka&apos;s default intervals, that would take up to a minute.</source>
-        <translation>公平地说：几秒之内 C4 就会从 Eureka 得到 shop5。按 Eureka 的默认间隔，这最多要一分钟。</translation>
+        <translation>不过，几秒之内 C4 就能从 Eureka 查到 shop5。按 Eureka 的默认间隔，这最多要一分钟。</translation>
     </message>
     <message>
         <source>Yes, all five including its own</source>
@@ -16152,7 +16152,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 has updated /app itself. That triggered C3&apos;s data watch, so both watches have now fired and are gone.</source>
-        <translation>C1 修改了 /app 本身。这触发了 C3 的数据监听，现在两个监听都已用掉。</translation>
+        <translation>C1 修改了 /app 本身。这触发了 C3 的数据监听，现在两个监听都已失效。</translation>
     </message>
     <message>
         <source>What can a znode hold?</source>
@@ -16320,7 +16320,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each write is decided on its own.</source>
-        <translation>每次写入都是单独决定的。</translation>
+        <translation>每次写入都单独表决。</translation>
     </message>
     <message>
         <source>No, S1 logs neither for now</source>
@@ -16484,7 +16484,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Without a connected quorum, ZooKeeper stops accepting writes: it gives up availability to stay consistent.</source>
-        <translation>没有互相连通的过半服务器，ZooKeeper 就不再接受写入：它牺牲可用性来保持一致。</translation>
+        <translation>互相连通的服务器不过半，ZooKeeper 就不再接受写入：它牺牲可用性来保持一致。</translation>
     </message>
     <message>
         <source>Choose the first leader</source>
@@ -16504,7 +16504,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The first quorum picks the leader. A server that starts later follows that leader, even if its own id is larger.</source>
-        <translation>最先凑齐的过半服务器决定 leader。之后启动的服务器即使 myid 更大，也只能跟随。</translation>
+        <translation>leader 由最先凑够过半的那几台选出。之后启动的服务器即使 myid 更大，也只能跟随。</translation>
     </message>
     <message>
         <source>Jump the line</source>
@@ -16532,7 +16532,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Make Eureka give C3 a shop that is gone, while ZooKeeper&apos;s list is correct.</source>
-        <translation>让 Eureka 把一家已经不存在的商店告诉 C3，而 ZooKeeper 的列表是正确的。</translation>
+        <translation>让 Eureka 向 C3 返回一家已下线的商店，而 ZooKeeper 的列表是正确的。</translation>
     </message>
     <message>
         <source>C1 and C2 run the shops. How long does each registry take to notice that one has crashed?</source>
@@ -16556,7 +16556,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The followers must give up on their leader before the leader notices.</source>
-        <translation>必须让 follower 在 leader 察觉之前就放弃它。</translation>
+        <translation>必须让 follower 在 leader 察觉之前就不再跟随。</translation>
     </message>
     <message>
         <source>Right-click S3 and freeze it. Then play until the others have elected a leader.</source>
@@ -16584,11 +16584,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Right-click S1 and cut it off. Without clicking Play, click Write. After the OK, click C2 and then Read.</source>
-        <translation>右键单击 S1，把它隔开。不要单击“播放”，直接单击“写入”。得到 OK 后，单击 C2，再单击“读取”。</translation>
+        <translation>右键单击 S1，把它隔开。不要单击“播放”，直接单击“写入”。收到 OK 后，单击 C2，再单击“读取”。</translation>
     </message>
     <message>
         <source>Writes go through a quorum, but a read asks only one server, which may be behind.</source>
-        <translation>写入要经过过半服务器，读取却只问一台，而它可能已经落后。</translation>
+        <translation>写入要经过过半服务器，读请求却只由一台处理，而它可能已经落后。</translation>
     </message>
     <message>
         <source>Commit without the leader&apos;s disk</source>
@@ -16600,7 +16600,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader counts ACKs until it has two. Does one of them have to be its own?</source>
-        <translation>leader 数到两个 ACK 就提交。其中必须有它自己的吗？</translation>
+        <translation>leader 收到两个 ACK 就提交。其中必须有它自己的吗？</translation>
     </message>
     <message>
         <source>Right-click S3 and set its disk fsync time to 500 ms. Then click Write.</source>
@@ -16620,7 +16620,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Right-click C1 and freeze it. Then play until its session expires.</source>
-        <translation>右键单击 C1 并冻结它，然后播放到C1 的会话过期。</translation>
+        <translation>右键单击 C1 并冻结它，然后播放到 C1 的会话过期。</translation>
     </message>
     <message>
         <source>A paused client can lose its lock without knowing it, so the protected resource must check a fencing token.</source>
@@ -16648,15 +16648,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A client sends the newest zxid it has seen when it connects, and a server that is behind that zxid turns it away.</source>
-        <translation>客户端连接时会带上它见过的最新 zxid，落后于这个 zxid 的服务器会拒绝它。</translation>
+        <translation>客户端连接时会带上它见过的最新 zxid，数据比这更旧的服务器会拒绝连接。</translation>
     </message>
     <message>
         <source>S3 is cut off and still thinks that it is the leader. It will not hear of any new price.</source>
-        <translation>S3 已被隔开，却仍以为自己是 leader。它不会知道任何新价格。</translation>
+        <translation>S3 已被隔开，却仍以为自己是 leader。新价格不会同步到它那里。</translation>
     </message>
     <message>
         <source>A read can be stale, but a session never sees a state older than one it has already seen.</source>
-        <translation>读取可能过时，但一个会话绝不会看到比它见过的更旧的状态。</translation>
+        <translation>读到的可能是旧值，但同一个会话里，数据绝不会比之前读到的更旧。</translation>
     </message>
     <message>
         <source>Force a SNAP</source>
@@ -16692,7 +16692,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Crash S2, and click Write. After the OK, crash S3, start S2, and play.</source>
-        <translation>让 S2 崩溃，然后单击“写入”。得到 OK 后，让 S3 崩溃，启动 S2 并播放。</translation>
+        <translation>让 S2 崩溃，然后单击“写入”。收到 OK 后，让 S3 崩溃，启动 S2 并播放。</translation>
     </message>
     <message>
         <source>Votes compare the epoch, then the zxid, and only then the id, so the newest history wins.</source>
@@ -16704,7 +16704,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Make a write take effect although its client gets an error.</source>
-        <translation>让一次写入生效，而它的客户端却得到错误。</translation>
+        <translation>让一次写入生效，而它的客户端却收到错误。</translation>
     </message>
     <message>
         <source>The client must lose its connection after the write is in a log, but before the reply.</source>
@@ -16712,7 +16712,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Freeze S1 and S2, click C1, and click Write. Play until C1 gets an error. Then thaw both and play.</source>
-        <translation>冻结 S1 和 S2，单击 C1，再单击“写入”。播放到 C1 得到错误，然后把两台都解冻并播放。</translation>
+        <translation>冻结 S1 和 S2，单击 C1，再单击“写入”。播放到 C1 收到错误，然后把两台都解冻并播放。</translation>
     </message>
     <message>
         <source>CONNECTIONLOSS does not mean that a write has failed. Check what happened before you retry.</source>
@@ -16720,7 +16720,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Make a logged write vanish</source>
-        <translation>让已写入日志的写入消失</translation>
+        <translation>让已记入日志的写入消失</translation>
     </message>
     <message>
         <source>Get a write onto a disk, and then make the ensemble lose it.</source>
@@ -16744,7 +16744,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Let a client get an OK for a write, and then make the ensemble lose that write.</source>
-        <translation>让客户端的一次写入得到 OK，再让集群丢掉这次写入。</translation>
+        <translation>让客户端的一次写入收到 OK，再让集群丢掉这次写入。</translation>
     </message>
     <message>
         <source>A crash loses what is not on disk yet. Where is the write when the client gets its OK?</source>
@@ -16752,7 +16752,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Click Write. Right after the OK, crash all three servers. Then start two of them and play.</source>
-        <translation>单击“写入”。一得到 OK，就让三台服务器全部崩溃。然后启动其中两台并播放。</translation>
+        <translation>单击“写入”。一收到 OK，就让三台服务器全部崩溃。然后启动其中两台并播放。</translation>
     </message>
     <message>
         <source>An OK means that a quorum has the write on disk, and every later quorum includes one of those servers.</source>
@@ -16796,7 +16796,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The OK comes only after a quorum has the write on disk. Every election includes one of those servers, and the newest history wins. Releases before 3.8.5 had recovery bugs that broke this promise.</source>
-        <translation>只有过半服务器把写入落盘后才会有 OK。每次选举都有其中一台参加，而数据最新的获胜。3.8.5 之前的版本有恢复缺陷，会打破这一保证。</translation>
+        <translation>只有过半服务器把写入落盘后才会有 OK。每次选举都有其中一台参加，而数据最新的获胜。3.8.5 之前的版本有恢复缺陷，可能违反这一保证。</translation>
     </message>
     <message>
         <source>Empty run</source>
@@ -16972,7 +16972,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each will read once more and crash: C1 now, C2 after 1.5 seconds in the same tick, and C3 early in the next tick.</source>
-        <translation>它们将各自再读一次，随即崩溃：C1 就在现在，C2 在 1.5 秒后（仍在同一个 tick 内），C3 在下一个 tick 刚开始时。</translation>
+        <translation>三个客户端各读一次后随即崩溃：C1 是现在，C2 在 1.5 秒后（仍在同一个 tick 内），C3 在下一个 tick 刚开始时。</translation>
     </message>
     <message>
         <source>When the leader first expires a session, which znodes will be deleted?</source>
@@ -17080,7 +17080,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With new sessions, C1 and C2 have registered again. ZooKeeper gives C5 and C6 an up-to-date list once more.</source>
-        <translation>C1 和 C2 用新会话重新注册了。C5 和 C6 又能从 ZooKeeper 得到最新的列表。</translation>
+        <translation>C1 和 C2 用新会话重新注册了。C5 和 C6 又能从 ZooKeeper 查到最新的列表。</translation>
     </message>
     <message>
         <source>C2 has reconnected, and C1 has left the service. C2 was notified and read the list again, so its copy is now empty.</source>
@@ -17180,7 +17180,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/tree changed again, but C1 was not notified. Its second attempt to remove the watch failed with NOWATCHER.</source>
-        <translation>/tree 又变了，但 C1 没有收到通知。它再次移除这个监听时，得到了 NOWATCHER。</translation>
+        <translation>/tree 又变了，但 C1 没有收到通知。它再次移除这个监听时，收到了 NOWATCHER。</translation>
     </message>
     <message>
         <source>S4 and S5 have truncated their logs, so /lost is gone for good. /kept was committed, and every server has it.</source>
@@ -17188,7 +17188,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 has read again and now gets the new value, too. Its first read was stale only because it didn&apos;t wait for C1&apos;s write.</source>
-        <translation>C2 再读一次，也得到了新值。它第一次读到旧值，只是因为那次读取不会等待 C1 的写入。</translation>
+        <translation>C2 再读一次，也读到了新值。它第一次读到旧值，只是因为那次读取不会等待 C1 的写入。</translation>
     </message>
     <message>
         <source>C2 has reconnected and reads x = 2 again. Even when it changes servers, a client never goes back to an older value.</source>
@@ -17196,7 +17196,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The second task got number 2, although the first had been deleted. A later write with the wrong version failed with BADVERSION.</source>
-        <translation>虽然第一个任务已删除，第二个任务的编号仍是 2。随后一次写入的版本号不对，得到了 BADVERSION。</translation>
+        <translation>虽然第一个任务已删除，第二个任务的编号仍是 2。随后一次写入的版本号不对，收到了 BADVERSION。</translation>
     </message>
     <message>
         <source>S1 and S2 have thawed, and C1 is connected again. It kept trying the servers on its list until one of them replied.</source>
@@ -17224,7 +17224,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/a changed twice more, but C2 got no notification. Its next read returned 4, so it never saw 2 or 3.</source>
-        <translation>/a 又变了两次，C2 却没有收到通知。它再次读取时得到的是 4，从没见过 2 和 3。</translation>
+        <translation>/a 又变了两次，C2 却没有收到通知。它再次读取时，值已是 4，从没见过 2 和 3。</translation>
     </message>
     <message>
         <source>C1 has moved back to S1, and its watch moved with it. When C2 deleted /a, S1 sent the notification.</source>
@@ -17236,7 +17236,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That is why ZooKeeper is called CP, and Eureka AP. To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
-        <translation>所以人们说 ZooKeeper 是 CP，Eureka 是 AP。公平地说，ZooKeeper 的客户端也可以缓存列表，Curator 就是这样做的。那样它总有列表可用，但同样可能过时。</translation>
+        <translation>所以人们说 ZooKeeper 是 CP，Eureka 是 AP。当然，ZooKeeper 的客户端也可以缓存列表，Curator 就是这样做的。那样它总有列表可用，但同样可能过时。</translation>
     </message>
     <message>
         <source>Does the epoch always go up by 1?</source>
@@ -17256,7 +17256,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each leader that serves has the epoch of the one before it, plus 1.</source>
-        <translation>每个提供服务的 leader，其 epoch 都是前一个的加 1。</translation>
+        <translation>每任 leader 的 epoch 都正好比前任大 1。</translation>
     </message>
     <message>
         <source>3.1, one epoch later</source>
@@ -17304,7 +17304,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 now has the lowest number and takes over, just as it would take a lock.</source>
-        <translation>现在 C2 的编号最小，于是接任，和拿锁的过程完全一样。</translation>
+        <translation>现在 C2 的编号最小，于是接任，和加锁的过程完全一样。</translation>
     </message>
     <message>
         <source>Which threads does a client have?</source>
@@ -17504,7 +17504,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>One watch event woke C2, which took the lock. C3 and C4 were not woken.</source>
-        <translation>一个监听事件唤醒了 C2，它拿到了锁。C3 和 C4 没有被唤醒。</translation>
+        <translation>C2 被监听事件唤醒，拿到了锁。C3 和 C4 没有被唤醒。</translation>
     </message>
     <message>
         <source>Who holds the lock?</source>
@@ -17528,7 +17528,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Three ephemeral sequential znodes put the clients in line, and only C1 holds the lock.</source>
-        <translation>三个临时顺序节点让客户端排好了队，只有 C1 持有锁。</translation>
+        <translation>三个客户端按临时顺序节点的编号排好了队，只有 C1 持有锁。</translation>
     </message>
     <message>
         <source>What does the myid decide?</source>
@@ -17556,7 +17556,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3, the old leader, has restarted and caught up to 2.1. Next, the new leader, S2, crashes.</source>
-        <translation>旧 leader S3 已重启，并追到了 2.1。接下来新 leader S2 崩溃。</translation>
+        <translation>旧 leader S3 已重启，并同步到了 2.1。接下来新 leader S2 崩溃。</translation>
     </message>
     <message>
         <source>S3 leads again. Its zxid was as large as S1&apos;s, so its larger myid won.</source>
@@ -17596,7 +17596,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 replied from its own tree. It could not have asked any other server.</source>
-        <translation>S1 直接用本地数据应答。链路已断，不可能是问了其他服务器。</translation>
+        <translation>S1 直接用本地数据应答。链路已断，它不可能向其他服务器确认过。</translation>
     </message>
     <message>
         <source>Does a read get the newest data?</source>
@@ -17608,7 +17608,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 got “old”, from zxid 1.3, although 1.4 is committed. S1 asked nobody.</source>
-        <translation>C1 读到的是 zxid 1.3 的“old”，尽管 1.4 已经提交。S1 没有询问任何服务器。</translation>
+        <translation>C1 读到的是 zxid 1.3 的“old”，尽管 1.4 已经提交。S1 没有向其他服务器确认。</translation>
     </message>
     <message>
         <source>Which server refuses a client?</source>
@@ -17648,7 +17648,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 reads /a with two watchers, w1 and w2. Its requests carry only the flag watch=true.</source>
-        <translation>C1 带着 w1 和 w2 两个 Watcher 读取 /a。它的请求里只有一个标志：watch=true。</translation>
+        <translation>C1 读取 /a，注册了 w1 和 w2 两个 Watcher。请求里只有一个标志：watch=true。</translation>
     </message>
     <message>
         <source>S1 got two requests with just a flag, and keeps one watch, for C1&apos;s connection.</source>
@@ -17872,7 +17872,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2&apos;s gray replies are left over from the partition, and its session has expired. You can stop here. Part two shows what an old list can cost.</source>
-        <translation>C2 的灰色应答是分区时留下的，它的会话已经过期。讲到这里就可以结束。第二部分演示旧列表的代价。</translation>
+        <translation>C2 上灰色的应答是分区时留下的，C2 的会话已经过期。讲到这里就可以结束。第二部分演示旧列表的代价。</translation>
     </message>
     <message>
         <source>Part two: what can an old list cost? Both consumers now ask every 2 seconds. Next, S1&apos;s site is cut off again.</source>
@@ -17976,11 +17976,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum elects the leader. The id only breaks a tie, and only during an election.</source>
-        <translation>leader 由过半服务器选出。myid 只用来打破平局，而且只在选举时起作用。</translation>
+        <translation>leader 由过半服务器选出。myid 只在不分高下时才比较，而且只在选举时起作用。</translation>
     </message>
     <message>
         <source>The first part is the epoch, which numbers the leader&apos;s term. The second counts the writes in it.</source>
-        <translation>前一部分是 epoch，即 leader 任期的编号。后一部分是计数器，数的是这个任期里的写入。</translation>
+        <translation>前一部分是 epoch，即 leader 任期的编号。后一部分是计数器，记录这是本任期的第几次写入。</translation>
     </message>
     <message>
         <source>A zxid has 64 bits: 32 for the epoch, and 32 for the counter. Write 1.1 created C1&apos;s session.</source>
@@ -17992,7 +17992,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With ACKs from a quorum, the leader commits: the write is final. A COMMIT tells the followers.</source>
-        <translation>ACK 过半后，leader 就提交：写入正式生效。COMMIT 把这件事告诉 follower。</translation>
+        <translation>ACK 过半后，leader 就提交：写入正式生效。leader 用 COMMIT 通知 follower。</translation>
     </message>
     <message>
         <source>The write isn&apos;t committed yet. The leader counts itself only once its own disk has the write.</source>
@@ -18016,11 +18016,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That server never votes for a history older than its own. So the winner has every committed write.</source>
-        <translation>这台服务器绝不会投给数据比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+        <translation>这台服务器绝不会投给数据比自己旧的候选者。所以当选者一定有所有已提交的写入。</translation>
     </message>
     <message>
         <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
-        <translation>C2 读到了 10。读取不问其他服务器，所以很快，但也可能读到旧值。</translation>
+        <translation>C2 读到了 10。读请求不经过其他服务器，所以很快，但也可能读到旧值。</translation>
     </message>
     <message>
         <source>C2 can send a sync first. It goes to the leader and back, and C2&apos;s next read waits for it.</source>
@@ -18032,7 +18032,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes go through the leader, but reads don&apos;t. A sync makes one client wait for its server to catch up.</source>
-        <translation>写入要经过 leader，读取则不用。sync 让一个客户端等待它的服务器追上来。</translation>
+        <translation>写入要经过 leader，读取则不用。sync 让客户端先等所连的服务器追上 leader。</translation>
     </message>
     <message>
         <source>This is S2&apos;s tree. Like files in folders, all znodes hang from the root, /. C1 has created /price.</source>
@@ -18048,7 +18048,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 is not notified. The first notification used up the watch.</source>
-        <translation>C2 没有收到通知。第一次通知已经用掉了这个监听。</translation>
+        <translation>C2 没有收到通知。这个监听在第一次通知后就失效了。</translation>
     </message>
     <message>
         <source>Since ZooKeeper 3.6, there are also persistent watches, which keep firing. They carry no value either.</source>
@@ -18096,7 +18096,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to /job on each of the three servers.</source>
-        <translation>指出三台服务器上各自的 /job。</translation>
+        <translation>让学生看三台服务器上各自的 /job。</translation>
     </message>
     <message>
         <source>Find out: click the leader&apos;s power button.</source>
@@ -18204,7 +18204,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1&apos;s session has expired, so the server deleted /job. The watch told C2.</source>
-        <translation>C1 的会话过期了，所以服务器删除了 /job。监听把这件事告诉了 C2。</translation>
+        <translation>C1 的会话过期了，所以服务器删除了 /job。C2 通过监听得知了这件事。</translation>
     </message>
     <message>
         <source>A client that was only paused may still believe that it has the job. Lesson 17 shows that, and the remedy.</source>
@@ -18340,7 +18340,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The write is final once the leader has counted more than half of the servers. That many is a quorum.</source>
-        <translation>leader 数到超过一半的服务器时，写入就正式生效。这个数目叫 quorum，也就是“过半”。</translation>
+        <translation>保存好的服务器超过一半时，写入就正式生效。这个数目叫 quorum，也就是“过半”。</translation>
     </message>
     <message>
         <source>With no leader, S1 and S2 stop serving. They vote for a new one: an election.</source>
@@ -18364,15 +18364,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 stops serving. For all it knows, the others are carrying on without it.</source>
-        <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是撇下它在继续工作。</translation>
+        <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是仍在工作、只是连不上。</translation>
     </message>
     <message>
         <source>Two of three are a quorum again, and nothing was lost. An ensemble needs only a quorum.</source>
-        <translation>三台中有两台，又过半了，数据也没丢。集群只需要过半的服务器。</translation>
+        <translation>三台中有两台，又过半了，数据也没丢。只要过半的服务器在运行，集群就能工作。</translation>
     </message>
     <message>
         <source>Two programs can send the invoices, but only one of them should. How can they agree?</source>
-        <translation>两个程序都能发账单，但只该由其中一个来发。它们怎么商量好？</translation>
+        <translation>两个程序都能发账单，但只该由其中一个来发。怎么商定由谁来发？</translation>
     </message>
     <message>
         <source>They ask ZooKeeper, a server that stores small pieces of data. The programs are its clients.</source>
@@ -18424,7 +18424,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 has caught up. Leaders come and go, but the zxid orders all committed writes.</source>
-        <translation>S3 已经追上。leader 换来换去，但所有已提交的写入都由 zxid 排好了顺序。</translation>
+        <translation>S3 已经追上。leader 换来换去，但所有已提交的写入都按 zxid 排好了顺序。</translation>
     </message>
     <message>
         <source>S1 finally saves the write, too. Its late ACK makes no difference.</source>
@@ -18496,15 +18496,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the bars. ZooKeeper&apos;s lists are also stale until a session expires. Ask whether a stale reply or no reply is worse, first for finding a shop and then for a lock.</source>
-        <translation>指着条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
+        <translation>让学生看条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
     </message>
     <message>
         <source>Point to the bars. ZooKeeper&apos;s majority lists a dead shop until its session expires, but its servers agree on that. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
-        <translation>指向统计条。ZooKeeper 的多数一侧在会话过期之前仍会列出已宕机的商店，但各服务器对此是一致的。问问学生：旧的应答和没有应答哪个更糟？先以找商店为例，再以锁为例。</translation>
+        <translation>让学生看统计条。ZooKeeper 的多数一侧在会话过期之前仍会列出已宕机的商店，但各服务器对此是一致的。问问学生：旧的应答和没有应答哪个更糟？先以找商店为例，再以锁为例。</translation>
     </message>
     <message>
         <source>To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
-        <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
+        <translation>当然，ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
     </message>
     <message>
         <source>A write is committed as soon as any quorum has it on disk. The leader&apos;s own ACK is just one of the ACKs.</source>
@@ -18516,7 +18516,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 got 10. S1 replied from its own tree without asking anyone. That&apos;s why reads are fast, and why they can be stale.</source>
-        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
+        <translation>C2 读到了 10。S1 直接用本地数据应答，不向其他服务器确认：因此读得快，但也可能读到旧值。</translation>
     </message>
     <message>
         <source>C2 is not notified. The first event used up the watch, on both the server and the client.</source>
@@ -18548,7 +18548,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Just milliseconds. Two of the three disks have the write. That is a quorum, so the write is committed, and C1 has its reply.</source>
-        <translation>只要十几毫秒。三块磁盘中有两块写完就过半了：leader 已提交，C1 得到了应答。</translation>
+        <translation>只要十几毫秒。三块磁盘中有两块写完就过半了：leader 已提交，C1 收到了应答。</translation>
     </message>
     <message>
         <source>Only C2 got 20. Its read waited for the reply to the sync, which arrived after the COMMIT. C3&apos;s read didn&apos;t wait.</source>
@@ -18612,11 +18612,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 has made a payment of 100 and received an OK. The write is on S1 and S3. S2 never got it, because its link to S3 is cut.</source>
-        <translation>C1 付了 100，并已得到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
+        <translation>C1 付了 100，并已收到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
     </message>
     <message>
         <source>C1 has raised the price from 10 to 20 and received an OK. C2 and C3 are connected to S1, which is 400 ms from the leader.</source>
-        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 与 leader 之间的延迟是 400 毫秒。</translation>
+        <translation>C1 把价格从 10 改成 20，并已收到应答。C2 和 C3 连接着 S1，S1 与 leader 之间的延迟是 400 毫秒。</translation>
     </message>
     <message>
         <source>C1 holds a printer lock, and C2 is waiting. C1 printed a page with its fencing token, a number that goes up with each holder.</source>
@@ -18808,7 +18808,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That server, here S1, never votes for a history older than its own. So the winner has every committed write.</source>
-        <translation>这台服务器（这里是 S1）绝不会投给数据比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+        <translation>这台服务器（这里是 S1）绝不会投给数据比自己旧的候选者。所以当选者一定有所有已提交的写入。</translation>
     </message>
     <message>
         <source>C1 orders a pizza through the leader. The order is on all three disks, but two ACKs are still in flight.</source>
@@ -18892,7 +18892,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/here stays. Opening a session is a write, so the other servers know it. C1 moved to one, and kept its session.</source>
-        <translation>/here 还在。建立会话是一次写入，所以其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
+        <translation>/here 还在。建立会话是一次写入，所以其他服务器也知道它。C1 已改连另一台，会话不变。</translation>
     </message>
     <message>
         <source>A moment later, S1 applies that write, too. /here outlived C1 by about one timeout.</source>
@@ -18960,7 +18960,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 runs, but is cut off for longer than its timeout. Next, C4 asks ZooKeeper. Is shop1&apos;s ephemeral znode gone?</source>
-        <translation>C1 还在运行，但被隔开的时间已超过会话超时时间。接下来 C4 询问 ZooKeeper。shop1 的临时节点消失了吗？</translation>
+        <translation>C1 还在运行，但被隔开的时间已超过会话超时时间。接下来 C4 查询 ZooKeeper。shop1 的临时节点消失了吗？</translation>
     </message>
     <message>
         <source>When did the leader last hear from C1? Can it tell a client that is cut off from a crashed one?</source>
@@ -18980,11 +18980,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C2 asks ZooKeeper where the shop C1 is. The shop is a microservice: one small program of many.</source>
-        <translation>C2 向 ZooKeeper 询问商店 C1 在哪里。这家商店是一个微服务：大系统里一个独立的小型程序。</translation>
+        <translation>C2 向 ZooKeeper 查询商店 C1 的地址。这家商店是一个微服务：大系统里一个独立的小型程序。</translation>
     </message>
     <message>
         <source>C1 and C2 are in S1&apos;s building. If that is cut off for a long time, what will C2 get from ZooKeeper?</source>
-        <translation>C1 和 C2 都在 S1 的机房里。如果这个机房长时间与外界不通，C2 会从 ZooKeeper 得到什么？</translation>
+        <translation>C1 和 C2 都在 S1 的机房里。如果这个机房长时间与外界不通，C2 查询 ZooKeeper 会是什么结果？</translation>
     </message>
     <message>
         <source>The shop&apos;s address</source>
@@ -19012,7 +19012,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Now C2 gets no reply, though the shop is next door. With no leader, S1 has stopped serving.</source>
-        <translation>现在 C2 得不到应答，尽管商店就在身边。S1 没有了 leader，已经停止服务。</translation>
+        <translation>商店明明就在旁边，C2 却收不到应答。S1 没有了 leader，已经停止服务。</translation>
     </message>
     <message>
         <source>In read-only mode, which is off by default, S1 would keep serving reads to clients that allow it.</source>
@@ -19032,7 +19032,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Suppose that the shop crashes, and reopens beside S3. What will Eureka give C2?</source>
-        <translation>假设商店崩溃，然后在 S3 旁边重新开张。Eureka 会给 C2 什么？</translation>
+        <translation>假设商店崩溃，然后在 S3 旁边重新开张。C2 能从 Eureka 查到什么？</translation>
     </message>
     <message>
         <source>A working address</source>
@@ -19056,7 +19056,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the partition. Eureka&apos;s servers copy changes to each other, but none waits for the others.</source>
-        <translation>指出网络分区的位置。Eureka 的服务器会互相复制变更，但谁也不等谁。</translation>
+        <translation>让学生看网络分区的位置。Eureka 的服务器会互相复制变更，但谁也不等谁。</translation>
     </message>
     <message>
         <source>Consistency (C) means that every reply reflects the latest write. Eureka gave that up: its servers disagree.</source>
@@ -19216,7 +19216,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That gives only their names. Read the first shop&apos;s address: get /shops/one</source>
-        <translation>这只得到了名字。读取第一家商店的地址：get /shops/one</translation>
+        <translation>这样只能看到名字。读取第一家商店的地址：get /shops/one</translation>
     </message>
     <message>
         <source>C3 has found a running shop&apos;s address. That is service discovery, unrelated to ZAB&apos;s discovery phase.</source>
@@ -19288,7 +19288,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A watch on a list says which child changed.</source>
-        <translation>对列表的监听会说明是哪个子节点变了。</translation>
+        <translation>监听子节点列表，就能知道是哪个子节点变了。</translation>
     </message>
     <message>
         <source>C3 watches /shops/one instead of the list</source>
@@ -19300,7 +19300,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point at the watch: it is on /shops, not on /shops/one.</source>
-        <translation>指出监听的位置：它在 /shops 上，不在 /shops/one 上。</translation>
+        <translation>让学生看监听的位置：它在 /shops 上，不在 /shops/one 上。</translation>
     </message>
     <message>
         <source>After a crash, C1 would stay listed until its session expired. To leave at once, type: close</source>
@@ -19320,7 +19320,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All replicas need the same writes, in the same order. What if one misses some? Turn S1 off.</source>
-        <translation>所有副本都要按相同的顺序得到相同的写入。要是有一个错过了呢？把 S1 关掉。</translation>
+        <translation>所有副本都要按相同的顺序收到相同的写入。要是有一个错过了呢？把 S1 关掉。</translation>
     </message>
     <message>
         <source>Only the leader creates transactions, and the followers copy them. This design is called primary-backup.</source>
@@ -19380,11 +19380,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Suppose that S3 comes back. Only its log has 1.4, which creates /c. What will happen to 1.4?</source>
-        <translation>假设 S3 回来了。只有它的日志里有 1.4（创建 /c）。这条事务会怎样？</translation>
+        <translation>假设 S3 回来了。只有它的日志里有 1.4（创建 /c）。这个事务会怎样？</translation>
     </message>
     <message>
         <source>All servers get it</source>
-        <translation>所有服务器都得到它</translation>
+        <translation>同步给所有服务器</translation>
     </message>
     <message>
         <source>the link never breaks, so 1.4 is in the new leader&apos;s log</source>
@@ -19444,15 +19444,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 gets its reply at once: a read that waits for it needs only SendThread. It sees the new /b before its watcher is called.</source>
-        <translation>C1 立刻得到应答：同步读取只需要 SendThread。Watcher 还没有被回调，C1 就已读到 /b 的新值。</translation>
+        <translation>C1 立刻收到应答：同步读取只需要 SendThread。Watcher 还没有被回调，C1 就已读到 /b 的新值。</translation>
     </message>
     <message>
         <source>The check works only once the printer has seen C2&apos;s token. Until then, it still accepts C1&apos;s pages.</source>
-        <translation>打印机见过 C2 的令牌后，检查才起作用。在此之前，它仍会接受 C1 的页面。</translation>
+        <translation>打印机见过 C2 的令牌后，检查才起作用。在此之前，C1 发来的内容仍会打印。</translation>
     </message>
     <message>
         <source>Eureka on S1 still replies, but with the old address: news of host3 can&apos;t cross the partition.</source>
-        <translation>S1 上的 Eureka 仍然应答，但给的是旧地址：host3 的消息传不到分区这一侧。</translation>
+        <translation>S1 上的 Eureka 仍然应答，但给的是旧地址：新地址 host3 传不到分区这一侧。</translation>
     </message>
     <message>
         <source>Leases normally expire, but too few renewals arrive here, so self-preservation keeps the old address. Once the partition heals, the lists converge: eventual consistency.</source>
@@ -19464,7 +19464,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even without a quorum, Eureka lists the new host2, and C2 reaches it. ZooKeeper still gives C2 nothing.</source>
-        <translation>即使未过半，Eureka 也登记了新地址 host2，C2 调通了它。ZooKeeper 仍然不给 C2 任何应答。</translation>
+        <translation>即使未过半，Eureka 也登记了新地址 host2，C2 调通了它。ZooKeeper 仍然不应答 C2。</translation>
     </message>
     <message>
         <source>So Eureka is called AP, and ZooKeeper CP. Strictly, ZooKeeper keeps C only for writes: reads can be stale.</source>
@@ -19508,7 +19508,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Point to the PINGs that are stuck in the queue. S3 waits for syncLimit ticks, which is 10 seconds here.</source>
-        <translation>指出堵在队列里的 PING。S3 会等待 syncLimit 个 tick，这里是 10 秒。</translation>
+        <translation>让学生看堵在队列里的 PING。S3 会等待 syncLimit 个 tick，这里是 10 秒。</translation>
     </message>
     <message>
         <source>Epoch 2 has no writes yet. Otherwise, S3 would get a SNAP, and not the TRUNC plus DIFF that study guides describe.</source>
@@ -19536,11 +19536,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>/tea is gone: S3 follows S2, and has copied its history. /tea was never committed, so no promise was broken.</source>
-        <translation>/tea 消失了：S3 的数据已与 leader S2 一致。/tea 从未提交，所以没有违背任何承诺。</translation>
+        <translation>/tea 消失了：S3 的数据已与 leader S2 一致。/tea 从未提交，所以不违反任何保证。</translation>
     </message>
     <message>
         <source>The session expires: the leader, S2, closes it with a write. /here is gone on S2, but not yet on S1.</source>
-        <translation>时间到了，会话过期：leader S2 用一次写入关闭它。S2 上的 /here 已删除，S1 上的还在。</translation>
+        <translation>时间到了，会话过期：leader S2 发起一次写入来关闭会话。S2 上的 /here 已删除，S1 上的还在。</translation>
     </message>
     <message>
         <source>S1 compares the votes: epoch first, then zxid, then myid. Larger wins, so S1 now votes for S2.</source>
@@ -19604,7 +19604,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1 gets its reply at once, because SendThread hands it to the main thread. So C1 sees the new /b before its watcher runs.</source>
-        <translation>C1 立刻得到应答，因为 SendThread 直接把它交给主线程。所以 Watcher 还没运行，C1 就已读到 /b 的新值。</translation>
+        <translation>C1 立刻收到应答，因为 SendThread 直接把它交给主线程。所以 Watcher 还没运行，C1 就已读到 /b 的新值。</translation>
     </message>
     <message>
         <source>SendThread keeps sending heartbeats during a slow callback, so the session stays open.</source>
@@ -19616,7 +19616,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Suppose that S1, C1 and C2 are cut off from the rest for a long time. What will C2 get from ZooKeeper?</source>
-        <translation>假设 S1、C1、C2 长时间与其余服务器不通。C2 查询 ZooKeeper 会得到什么？</translation>
+        <translation>假设 S1、C1、C2 长时间与其余服务器不通。C2 能从 ZooKeeper 查到什么？</translation>
     </message>
     <message>
         <source>The old address&apos;s lease has not run out yet. Later, self-preservation would keep it too. Once the partition heals, the lists converge: eventual consistency.</source>
@@ -19644,11 +19644,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>If the leader&apos;s log has a server&apos;s last write: DIFF. If not: TRUNC, unless that log has writes of a later epoch. Then: SNAP.</source>
-        <translation>服务器的最后一个事务在 leader 的日志里吗？在，就用 DIFF。不在，再看 leader 的日志里有没有更晚的 epoch：有就用 SNAP，没有就用 TRUNC。</translation>
+        <translation>服务器的最后一个事务在 leader 的日志里吗？在，就用 DIFF。不在，再看 leader 的日志里有没有更大的 epoch：有就用 SNAP，没有就用 TRUNC。</translation>
     </message>
     <message>
         <source>S2 doesn&apos;t have 1.2, so S3 had to drop it. S2 already had writes of a later epoch, so it sent a snapshot (SNAP), not a TRUNC. S3&apos;s log still contains 1.2, but replay starts after the snapshot. Versions 3.3.4 and 3.4.0 added this check, and 3.5 added the SNAP.</source>
-        <translation>S2 没有 1.2，所以 S3 必须丢掉它。S2 已有更晚 epoch 的写入，所以发的是快照（SNAP），而不是 TRUNC。S3 的日志文件里还留着 1.2，但启动时从快照之后开始重放。这项检查始于 3.3.4 和 3.4.0，改用 SNAP 始于 3.5。</translation>
+        <translation>S2 没有 1.2，所以 S3 必须丢掉它。S2 已有 epoch 更大的事务，所以发的是快照（SNAP），而不是 TRUNC。S3 的日志文件里还留着 1.2，但启动时从快照之后开始重放。这项检查始于 3.3.4 和 3.4.0，改用 SNAP 始于 3.5。</translation>
     </message>
     <message>
         <source>All now have S1&apos;s history. S2 had to drop epoch 1 writes. S1 already had writes of epoch 2, so it sent a SNAP, not a TRUNC.</source>
@@ -19656,15 +19656,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The old leader returns after new writes, and gets a SNAP</source>
-        <translation>旧 leader 在新的写入之后才回来，收到 SNAP</translation>
+        <translation>旧 leader 回来时已有新的写入，于是收到 SNAP</translation>
     </message>
     <message>
         <source>S2 had to drop 2.2. Many books say TRUNC. But S3 has committed 3.1, in a later epoch, so today&apos;s ZooKeeper sends a SNAP.</source>
-        <translation>S2 要丢掉 2.2。许多书上说用 TRUNC。但 S3 已经提交了更晚 epoch 的 3.1，所以如今的 ZooKeeper 会发 SNAP。</translation>
+        <translation>S2 要丢掉 2.2。许多书上说用 TRUNC。但 S3 已经提交了 epoch 更大的 3.1，所以如今的 ZooKeeper 会发 SNAP。</translation>
     </message>
     <message>
         <source>Too far behind: SNAP. Last write in the leader&apos;s committed log: DIFF. Otherwise TRUNC, or SNAP if that has a later epoch.</source>
-        <translation>落后太多，用 SNAP。最后一个事务 leader 提交过，用 DIFF。否则用 TRUNC；但如果 leader 已提交了更晚 epoch 的事务，就用 SNAP。</translation>
+        <translation>落后太多，用 SNAP。最后一个事务 leader 提交过，用 DIFF。否则用 TRUNC；但如果 leader 已提交了 epoch 更大的事务，就用 SNAP。</translation>
     </message>
     <message>
         <source>This is the starting state. ZooKeeper prints its zxids in hexadecimal.</source>
@@ -21332,7 +21332,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A session&apos;s requests are answered in the order they were sent.</source>
-        <translation>一个会话的请求，按发出的顺序得到应答。</translation>
+        <translation>一个会话的请求，按发出的顺序收到应答。</translation>
     </message>
     <message>
         <source>A session never sees a state older than one it has already seen, even after moving to another server.</source>
@@ -21816,7 +21816,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka server</source>
-        <translation>询问的 Eureka</translation>
+        <translation>查询的 Eureka</translation>
     </message>
     <message>
         <source>Eureka&apos;s list</source>
@@ -22220,7 +22220,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum has accepted epoch %3 (ACKs: %1 received, %2 needed). Synchronization begins.</source>
-        <translation>epoch %3 的 ACK 已够：已有 %1 个，需要 %2 个。数据同步开始。</translation>
+        <translation>epoch %3 已收到足够的 ACK：已有 %1 个，需要 %2 个。数据同步开始。</translation>
     </message>
     <message>
         <source>No quorum formed within initLimit (%1), so this server goes back to LOOKING.</source>
@@ -22280,7 +22280,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum has acknowledged NEWLEADER (ACKs: %1 received, %2 needed). The leader can start serving clients in epoch %3.</source>
-        <translation>NEWLEADER 的 ACK 已够：已有 %1 个，需要 %2 个。epoch %3 的 leader 可以开始服务。</translation>
+        <translation>NEWLEADER 已收到足够的 ACK：已有 %1 个，需要 %2 个。epoch %3 的 leader 可以开始服务。</translation>
     </message>
     <message>
         <source>%1 acknowledged %2 instead of %3, so the ACK is not counted.</source>
@@ -22308,11 +22308,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum has acknowledged %1 (ACKs: %2 received, %3 needed). The leader sends COMMIT.</source>
-        <translation>%1 的 ACK 已够：已有 %2 个，需要 %3 个。发出 COMMIT。</translation>
+        <translation>%1 已收到足够的 ACK：已有 %2 个，需要 %3 个。发出 COMMIT。</translation>
     </message>
     <message>
         <source>%1 has enough ACKs but must wait until the earlier proposal %2 is committed.</source>
-        <translation>%1 的 ACK 已够，但必须等待：更早的 %2 还没有提交。</translation>
+        <translation>%1 已收到足够的 ACK，但前面的 %2 还没提交，只能等待。</translation>
     </message>
     <message>
         <source>The second ACK for %1 is just the reply to UPTODATE, so it is not counted.</source>
@@ -22376,7 +22376,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A timeout was forced manually, so this server goes back to LOOKING.</source>
-        <translation>手动强制超时：回到 LOOKING。</translation>
+        <translation>手动触发了超时：回到 LOOKING。</translation>
     </message>
     <message>
         <source>The disk has a log but no valid snapshot.</source>
@@ -22720,7 +22720,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The reply to an asynchronous call must wait for the EventThread, whereas a synchronous call would return now. Events ahead in the queue: %5.</source>
-        <translation>异步调用的应答要等 EventThread；同步调用此刻就会得到应答。队列中排在前面的：%5。</translation>
+        <translation>异步调用的应答要等 EventThread；同步调用此刻就会收到应答。队列中排在前面的：%5。</translation>
     </message>
     <message>
         <source>The EventThread runs the callback for %3 (xid %2) with the result %4. The callback takes %5, and later events must wait.</source>
@@ -22828,7 +22828,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This instance has no lease, so the heartbeat gets a 404 and the client registers again.</source>
-        <translation>没有这个实例的租约：心跳得到 404，客户端会重新注册。</translation>
+        <translation>没有这个实例的租约：心跳收到 404，客户端会重新注册。</translation>
     </message>
     <message>
         <source>The heartbeat has lastDirtyTimestamp %2, but the registry&apos;s is older (%1). This server replies with 404 so that the newer registration is sent.</source>
@@ -22900,7 +22900,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The heartbeat got a 404, so the client registers again with a new lastDirtyTimestamp.</source>
-        <translation>心跳得到 404：客户端重新注册，带着新的 lastDirtyTimestamp。</translation>
+        <translation>心跳收到 404：客户端重新注册，带着新的 lastDirtyTimestamp。</translation>
     </message>
     <message>
         <source>The client is not connected to ZooKeeper, so the lookup fails.</source>
@@ -23152,7 +23152,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An observer waits a random time (less than %1) before asking who the leader is, so that observers do not all ask at once.</source>
-        <translation>observer 先随机等待一段时间（小于 %1），再询问新的 leader，以免所有 observer 同时去问投票的服务器。</translation>
+        <translation>observer 先随机等待一段时间（小于 %1），再查找新的 leader，以免所有 observer 同时去问投票的服务器。</translation>
     </message>
     <message>
         <source>This server has written the leader&apos;s history and then epoch %2 to disk, so it acknowledges NEWLEADER. Transactions written: %1.</source>
@@ -23556,7 +23556,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Both configurations have a quorum of ACKs for %1. Current: %3 received, %4 needed. Other: %5 received, %6 needed.</source>
-        <translation>%1 在两个配置中的 ACK 都已够。当前配置：已有 %3 个，需要 %4 个。另一配置：已有 %5 个，需要 %6 个。</translation>
+        <translation>%1 在两个配置中都已收到足够的 ACK。当前配置：已有 %3 个，需要 %4 个。另一配置：已有 %5 个，需要 %6 个。</translation>
     </message>
     <message>
         <source>The leader rejects the change because the new configuration would have no quorum. Connected, up-to-date voters: %1 so far, %2 needed.</source>
@@ -23596,7 +23596,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The leader does not have %1, and its next transaction, %2, is in a later epoch. So it sends SNAP instead of TRUNC.</source>
-        <translation>leader 没有 %1，而它的下一个事务 %2 属于更晚的 epoch。所以它发 SNAP，而不是 TRUNC。</translation>
+        <translation>leader 没有 %1，而它的下一个事务 %2 的 epoch 更大。所以它发 SNAP，而不是 TRUNC。</translation>
     </message>
 </context>
 <context>
@@ -23675,7 +23675,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A chose %1, because %1 had a quorum of votes and no better vote arrived.</source>
-        <translation>%1 的票数已够，也没有更好的选票，于是 %A 选定 %1。</translation>
+        <translation>%1 已获得足够的票数，之后也没有更好的选票，于是 %A 选定 %1。</translation>
     </message>
     <message>
         <source>%A heard from a quorum that %1 was already the leader, so it needed no election.</source>
@@ -23699,7 +23699,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A, an observer, waited a random time before asking who leads.</source>
-        <translation>%A 是 observer，它先随机等待一会儿，再询问谁是 leader。</translation>
+        <translation>%A 是 observer，它先随机等待一会儿，再查找 leader。</translation>
     </message>
     <message>
         <source>%A did not count the vote of %1, which was an observer.</source>
@@ -23947,7 +23947,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A was forced to time out.</source>
-        <translation>%A 被强制超时。</translation>
+        <translation>手动触发了 %A 的超时。</translation>
     </message>
     <message>
         <source>%A found a log on its disk, but no valid snapshot.</source>
@@ -24283,7 +24283,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A created another znode under %T, so its first one could block the line.</source>
-        <translation>%A 在 %T 下又创建了一个 znode，之前那个可能会堵住队伍。</translation>
+        <translation>%A 在 %T 下又创建了一个 znode，之前那个可能会堵住队列。</translation>
     </message>
     <message>
         <source>%A crashed, which left its znode under %T in place for the rest of its session.</source>
@@ -24295,7 +24295,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for %T, and watched the holder&apos;s znode, like all other waiters.</source>
-        <translation>%A 开始排队等 %T，和其他等待者一样监听持有者的节点。</translation>
+        <translation>%A 开始在 %T 下排队，和其他等待者一样监听持有者的节点。</translation>
     </message>
     <message>
         <source>The znode that %A wanted to watch was already gone, so %A looked at the line for %T again.</source>
@@ -24315,11 +24315,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A lost its connection, so it could no longer be sure of its place at %T.</source>
-        <translation>%A 的连接断了，无法再确定自己在 %T 的排位。</translation>
+        <translation>%A 的连接断了，无法再确定自己在 %T 队列中的位置。</translation>
     </message>
     <message>
         <source>%A reconnected with the same session, and kept its place at %T.</source>
-        <translation>%A 用原来的会话重新连上，在 %T 的排位不变。</translation>
+        <translation>%A 用原来的会话重新连上，在 %T 队列中的位置不变。</translation>
     </message>
     <message>
         <source>%A took %T with a znode of its old session, with no way to notice its deletion.</source>
@@ -24335,7 +24335,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A won the election for %T.</source>
-        <translation>%A 赢得了 %T 的选举。</translation>
+        <translation>%A 在 %T 的选举中当选。</translation>
     </message>
     <message>
         <source>%A lost its connection, so it stepped down at %T: its session could expire unnoticed.</source>
@@ -24371,7 +24371,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got %1, and read only that znode into its cache.</source>
-        <translation>%A 收到了 %1，只把那一个 znode 读入缓存。</translation>
+        <translation>%A 收到了 %1，只把对应的 znode 读入缓存。</translation>
     </message>
     <message>
         <source>%A got %1, and removed that znode from its cache.</source>
@@ -24415,7 +24415,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A added element %1 to the queue %T.</source>
-        <translation>%A 向队列 %T 加入了元素 %1。</translation>
+        <translation>%A 把元素 %1 放入了队列 %T。</translation>
     </message>
     <message>
         <source>%A got no reply, so it added its element to %T again, which may make a duplicate.</source>
@@ -24631,7 +24631,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A read the list from its ZooKeeper server.</source>
-        <translation>%A 从它连接的 ZooKeeper 服务器读取了列表。</translation>
+        <translation>%A 从所连的 ZooKeeper 服务器读取了列表。</translation>
     </message>
     <message>
         <source>%A could not get the list, because it had no connection to ZooKeeper.</source>
@@ -24655,7 +24655,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A used its cached Eureka list, which was %3 old, without asking any server.</source>
-        <translation>%A 没有询问任何服务器，直接使用了 %3 前缓存的 Eureka 列表。</translation>
+        <translation>%A 没有访问任何服务器，直接使用了 %3 前缓存的 Eureka 列表。</translation>
     </message>
     <message>
         <source>%A&apos;s list was correct.</source>
@@ -24963,7 +24963,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had to wait for %T, and watched only the znode ahead of its own.</source>
-        <translation>%A 开始排队等 %T，只监听前一个节点。</translation>
+        <translation>%A 开始在 %T 下排队，只监听前一个节点。</translation>
     </message>
     <message>
         <source>%A did not notify %1, which had no permission to read the znode.</source>
@@ -24975,7 +24975,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A gave up %T and asked to delete its znode.</source>
-        <translation>%A 退出 %T，请求删除自己的节点。</translation>
+        <translation>%A 退出 %T 的队列，请求删除自己的节点。</translation>
     </message>
     <message>
         <source>%A was no voter in the new configuration, so it named %1 as its successor.</source>
@@ -24995,7 +24995,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s library stopped using its session, so %A could no longer count on its place at %T.</source>
-        <translation>%A 的客户端库放弃了会话，%A 在 %T 的排位随之作废。</translation>
+        <translation>%A 的客户端库放弃了会话，%A 在 %T 队列中的位置随之作废。</translation>
     </message>
     <message>
         <source>%A could no longer use its session, so it could not continue at %T.</source>
@@ -25185,7 +25185,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the naive recipe.</source>
-        <translation>使用的是朴素做法。</translation>
+        <translation>采用朴素做法。</translation>
     </message>
     <message>
         <source>Each turn lasts %1.</source>
@@ -25292,7 +25292,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Shows this branch side by side with the run it branched from</source>
-        <translation>并排显示这个分支和它所源自的运行</translation>
+        <translation>并排显示这个分支和分出它的那次运行</translation>
     </message>
     <message>
         <source>Compare with the next branch</source>
@@ -25888,7 +25888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A client reads from the server it is connected to</source>
-        <translation>客户端从它连接的服务器读取</translation>
+        <translation>读请求由客户端所连的服务器处理</translation>
     </message>
     <message>
         <source>Watch</source>
@@ -26300,7 +26300,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is a clean ensemble. Your earlier experiments are on the slider.</source>
-        <translation>这是一个全新的集群。之前的实验都在滑块上。</translation>
+        <translation>这是一个全新的集群。之前的实验都可以拖动滑块找回。</translation>
     </message>
     <message>
         <source>New experiment</source>
@@ -26313,7 +26313,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Starts a clean ensemble with the same setup. The last 100 ensembles stay on the slider.</source>
-        <translation>用相同的设置启动一个干净的集群。最近 100 个集群会保留在滑块上。</translation>
+        <translation>用相同的设置新建一个集群。最近 100 个集群可以拖动滑块找回。</translation>
     </message>
     <message>
         <source>adds %1</source>
@@ -26361,7 +26361,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Requests wait for Next or Play, so that you can put several in flight</source>
-        <translation>请求先不发出，等你单击“下一步”或“播放”，以便让多个请求同时在途</translation>
+        <translation>请求先不发出，等你单击“下一步”或“播放”，这样就能同时发出多个请求</translation>
     </message>
     <message>
         <source>The run was paused, so %1 started at the same moment.</source>
@@ -26613,7 +26613,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Next leads through each claim, its run, and its verdict</source>
-        <translation>只用“下一步”，依次看每条说法、演示过程和结论</translation>
+        <translation>一直单击“下一步”，即可依次查看每条说法及其演示和结论</translation>
     </message>
     <message>
         <source>Step back, even at a question</source>
@@ -27723,7 +27723,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>the write has taken effect, although the program gets an error</source>
-        <translation>程序得到了错误，但写入其实已经生效</translation>
+        <translation>程序收到了错误，但写入其实已经生效</translation>
     </message>
     <message>
         <source>its connection breaks right after %1</source>
@@ -28257,7 +28257,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is in line for %2 and watches %3&apos;s znode.</source>
-        <translation>%1 正在排队等 %2，监听的是 %3 的节点。</translation>
+        <translation>%1 正在 %2 下排队，监听的是 %3 的节点。</translation>
     </message>
     <message>
         <source>%1 is waiting for a change at %2.</source>
@@ -28273,7 +28273,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lost its place at %2.</source>
-        <translation>%1 在 %2 的排位已失效。</translation>
+        <translation>%1 在 %2 队列中的位置已失效。</translation>
     </message>
     <message>
         <source>%1 still thinks that it holds %2.</source>
@@ -28601,7 +28601,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 stopped recording votes once it had a quorum.</source>
-        <translation>票数已够之后，%1 就不再记录选票了。</translation>
+        <translation>票数足够之后，%1 就不再记录选票了。</translation>
     </message>
     <message>
         <source>%1 and %2 were both at zxid %3, so there was nothing to send.</source>
@@ -28641,7 +28641,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 was committed once %1 had acknowledged it: %3 of %4 voters are a quorum.</source>
-        <translation>事务 %2 收到 %1 的 ACK 后提交：%4 个投票者中有 %3 个确认，ACK 已够。</translation>
+        <translation>收到 %1 的 ACK 后，已达到所需票数（%4 票中的 %3 票），事务 %2 随即提交。</translation>
     </message>
     <message>
         <source>Write %1 has no ACK yet, not even the leader&apos;s own (needed: %2).</source>
@@ -28761,7 +28761,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Before %1 read %2 again, write %3 had removed that value.</source>
-        <translation>%1 还没来得及重新读取 %2，那个值就被事务 %3 改掉了。</translation>
+        <translation>%1 还没来得及重新读取 %2，这个值就被事务 %3 改掉了。</translation>
     </message>
     <message>
         <source>%1 had not set it again when write %3 changed %2.</source>
@@ -28873,7 +28873,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 replied from its own tree, without asking any other server.</source>
-        <translation>%1 直接读本地数据，没有询问其他服务器。</translation>
+        <translation>%1 直接读本地数据，没有向其他服务器确认。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked the committed write %2.</source>
@@ -28969,7 +28969,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Only the leader knows whether a session is still alive, so a learner asks when a client reconnects.</source>
-        <translation>只有 leader 知道会话是否仍然有效，所以客户端重连时 learner 要向它询问。</translation>
+        <translation>只有 leader 知道会话是否仍然有效，所以客户端重连时 learner 要向 leader 确认。</translation>
     </message>
     <message>
         <source>This reply to a sync follows all earlier COMMITs in the same queue.</source>
@@ -29137,7 +29137,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why did %1 get this reply about %2?</source>
-        <translation>为什么 %1 访问 %2 得到这个结果？</translation>
+        <translation>%1 访问 %2，为什么是这个结果？</translation>
     </message>
     <message>
         <source>Why did %1 read an old value of %2?</source>
@@ -29145,11 +29145,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why is it %1&apos;s turn at %2?</source>
-        <translation>为什么 %2 轮到了 %1？</translation>
+        <translation>在 %2 的队列中，为什么轮到了 %1？</translation>
     </message>
     <message>
         <source>Why isn&apos;t it %1&apos;s turn at %2?</source>
-        <translation>为什么 %2 还没轮到 %1？</translation>
+        <translation>在 %2 的队列中，为什么还没轮到 %1？</translation>
     </message>
     <message>
         <source>Why does %1 still think that it holds %2?</source>
@@ -29157,7 +29157,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>How did %1 get to this point at %2?</source>
-        <translation>%1 在 %2 的状态是怎么来的？</translation>
+        <translation>在 %2 上，%1 为什么处于当前状态？</translation>
     </message>
     <message>
         <source>Why did %1 get this result from %2?</source>
@@ -29253,7 +29253,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, it is %2&apos;s turn at %3.</source>
-        <translation>%1 后，%3 轮到 %2。</translation>
+        <translation>%1 后，%3 的队列轮到 %2。</translation>
     </message>
     <message>
         <source>In %1, %2 is deleted.</source>
@@ -29297,7 +29297,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>It is not %2&apos;s turn at %3 in the next %1.</source>
-        <translation>再等 %1，%3 也轮不到 %2。</translation>
+        <translation>再等 %1，%3 的队列也轮不到 %2。</translation>
     </message>
     <message>
         <source>%2 is not deleted in the next %1.</source>
@@ -29421,7 +29421,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even after %1, %2 is not a working leader.</source>
-        <translation>再等 %1，%2 也无法作为 leader 对外服务。</translation>
+        <translation>再等 %1，%2 也不会成为可用的 leader。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not connected to a server with a working leader.</source>
@@ -29449,7 +29449,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has a quorum of votes, and is waiting briefly in case a better vote arrives.</source>
-        <translation>%1 的票数已够，正在短暂等待，看是否还有更好的选票。</translation>
+        <translation>%1 已获得足够的票数，正在短暂等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>In %1, the working leader ends %2&apos;s session too.</source>
@@ -30033,7 +30033,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is gone, although nobody deleted it.</source>
-        <translation>没有人删除 %1，它却不见了。</translation>
+        <translation>没有人删除过 %1，这个节点却不见了。</translation>
     </message>
     <message>
         <source>%1&apos;s session survived: the new leader restarted its timeout, and %1 reconnected.</source>
@@ -30065,7 +30065,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes will commit about %1 sooner.</source>
-        <translation>每次提交的耗时将缩短约 %1。</translation>
+        <translation>每次提交将快约 %1。</translation>
     </message>
     <message>
         <source>%1 created %2, because its request reached the leader first.</source>
@@ -30365,7 +30365,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Zxid %1 is not a write. It marks the start of epoch %2. A server gets it by leading that epoch or from a snapshot.</source>
-        <translation>zxid %1 不对应任何事务，只标记 epoch %2 的起点。服务器成为这个 epoch 的 leader 或收到快照后，就会带上这个 zxid。</translation>
+        <translation>zxid %1 不对应任何事务，只标记 epoch %2 的起点。服务器成为这个 epoch 的 leader 或收到快照后，最新 zxid 就是这个值。</translation>
     </message>
     <message>
         <source>%1 was at zxid %3, but %2 had writes in memory only from %4 on, and could not fill the gap from its log.</source>
@@ -30373,7 +30373,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 was at zxid %3, and %2 could not continue from there with a DIFF, so it sent a snapshot.</source>
-        <translation>%1 的 zxid 是 %3，%2 无法从这里用 DIFF 补齐，所以发送了快照。</translation>
+        <translation>%1 的 zxid 是 %3，%2 无法用 DIFF 从这个位置补齐，所以发送了快照。</translation>
     </message>
     <message>
         <source>A new leader commits everything in its log, even writes the old one never committed.</source>
@@ -30389,7 +30389,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 has enough ACKs, but writes commit in order, and %2 is not committed yet.</source>
-        <translation>事务 %1 的 ACK 已够，但事务必须按顺序提交，而 %2 还没提交。</translation>
+        <translation>事务 %1 已收到足够的 ACK，但事务必须按顺序提交，而 %2 还没提交。</translation>
     </message>
     <message>
         <source>%1 must finish an fsync before acknowledging it.</source>
@@ -30457,7 +30457,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 holds %2 now.</source>
-        <translation>%1 接手了 %2。</translation>
+        <translation>%2 现在由 %1 持有。</translation>
     </message>
     <message>
         <source>Nobody can get %1 until there is a leader again.</source>
@@ -30465,7 +30465,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The two requests raced, and %1&apos;s reached the leader before %2&apos;s.</source>
-        <translation>两个请求同时在途，%1 的比 %2 的先到达 leader。</translation>
+        <translation>两个请求同时在传输，%1 的比 %2 的先到达 leader。</translation>
     </message>
     <message>
         <source>%1&apos;s znode under %2 belonged to its previous session.</source>
@@ -30481,11 +30481,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No leader can be elected: only %1 voters are working, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在工作，过半需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者可用，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: only %1 voter is working, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在工作，过半需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者可用，过半需要 %2 个。</translation>
     </message>
     <message>
         <source>Why does %1 have a new session?</source>
@@ -30537,7 +30537,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Lookups without a reply: %1. That gives up availability (A).</source>
-        <translation>没有得到应答的查找：%1 次。这就放弃了可用性（A）。</translation>
+        <translation>没有收到应答的查找：%1 次。这就放弃了可用性（A）。</translation>
     </message>
     <message>
         <source>What does this part of the bar for %1 count?</source>
@@ -30553,7 +30553,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync returned from %2, which was LEADING and so asked no other server.</source>
-        <translation>%2 当时处于 LEADING 状态，没有询问其他服务器就应答了 %1 的 sync。</translation>
+        <translation>%2 当时处于 LEADING 状态，没有向其他服务器确认就应答了 %1 的 sync。</translation>
     </message>
     <message>
         <source>%1&apos;s reply was stale, because its own tree lacked write %2.</source>
@@ -30585,7 +30585,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 keeps leading, because it still has a quorum (voters: %2 working, %3 needed).</source>
-        <translation>%1 仍是 leader，因为投票者还够（可用 %2 个，需要 %3 个）。</translation>
+        <translation>%1 仍是 leader，因为仍有足够的投票者（可用 %2 个，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 have not joined %2.</source>
@@ -30625,11 +30625,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync did not help, because a deposed leader replied to it without asking a quorum.</source>
-        <translation>%1 的 sync 没起作用：应答的是已被取代的旧 leader，它不会询问过半服务器。</translation>
+        <translation>%1 的 sync 没起作用：应答的是已被取代的旧 leader，而 sync 不需要过半服务器确认。</translation>
     </message>
     <message>
         <source>An fsync on %1 now takes %2, and the fastest quorum of disks needs %3.</source>
-        <translation>%1 现在每次 fsync 要 %2；过半服务器落盘最快要 %3。</translation>
+        <translation>%1 现在每次 fsync 要 %2；等到过半服务器落盘，至少要 %3。</translation>
     </message>
     <message>
         <source>%1&apos;s clock runs at the normal speed.</source>
@@ -30785,7 +30785,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper does not promise that a session ends on time: only a leader with a quorum ends it, and a new leader restarts its timeout.</source>
-        <translation>ZooKeeper 不保证会话准时结束：只有得到过半支持的 leader 才能结束会话，而新 leader 会让超时重新计时。</translation>
+        <translation>ZooKeeper 不保证会话准时结束：只有得到过半支持的 leader 才能结束会话，而且更换 leader 后会重新计时。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise to work whenever most servers are running: only voters count.</source>
@@ -30865,7 +30865,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again, and a persistent watch misses every change during the gap.</source>
-        <translation>ZooKeeper 保证监听随会话迁移，并且通知先于较新的数据到达。但断开连接的客户端会错过先创建又删除的 znode，持久监听则会错过断开期间的所有变化。</translation>
+        <translation>ZooKeeper 保证：监听随会话迁移，且通知先于新数据到达。但如果 znode 在客户端断开期间创建后又被删除，客户端不会察觉；持久监听则会错过断开期间的所有变化。</translation>
     </message>
     <message>
         <source>%1 was not notified again: its watch fired at write %2, and a watch fires only once.</source>
@@ -30901,7 +30901,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 again?</source>
-        <translation>%1（指后来的变更）？</translation>
+        <translation>%1（指后来的那次变化）？</translation>
     </message>
     <message>
         <source>%2 were equally up to date (zxid %3), so %1 won by its larger id.</source>
@@ -31253,7 +31253,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has lost %2.</source>
-        <translation>%1 已失去 %2。</translation>
+        <translation>%1 已不再持有 %2。</translation>
     </message>
     <message>
         <source>Write %1 was lost, because %2 took over without it.</source>
@@ -31289,7 +31289,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is stuck in line for %2, behind a znode of its own that it does not know about.</source>
-        <translation>%1 卡在 %2 的队列中：排在前面的节点是它自己创建的，它却不知道。</translation>
+        <translation>%1 卡在 %2 的队列中：挡在前面的正是自己创建的节点，自己却不知道。</translation>
     </message>
     <message>
         <source>%1 added an element to the queue %2.</source>
@@ -31589,7 +31589,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 could not finish a request that %1 had sent, and pings wait behind it, so %1 gave up after %3 of silence.</source>
-        <translation>%1 有个请求在 %2 上一直处理不完，ping 也堵在后面；%1 等了 %3 仍没有消息，就断开了连接。</translation>
+        <translation>%1 有个请求在 %2 上迟迟没处理完，ping 也堵在后面；%1 等了 %3 仍没有消息，就断开了连接。</translation>
     </message>
     <message>
         <source>%1&apos;s old session expired, so the %2 that it had created was deleted.</source>
@@ -31601,7 +31601,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync returned from %2, which was the leader and so asked no other server.</source>
-        <translation>%2 自己就是 leader，所以没有询问其他服务器就应答了 %1 的 sync。</translation>
+        <translation>%2 自己就是 leader，所以没有向其他服务器确认就应答了 %1 的 sync。</translation>
     </message>
     <message>
         <source>%1&apos;s reply was out of date, because its own tree lacked the latest write.</source>
@@ -31889,7 +31889,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lost its place in line for %2, and now waits behind %3.</source>
-        <translation>%1 在 %2 原来的排位已失效，现在排在 %3 之后。</translation>
+        <translation>%1 在 %2 队列中原来的位置已失效，现在排在 %3 之后。</translation>
     </message>
     <message>
         <source>Writes %1 through %2 were lost, because %3 won the election without them.</source>
@@ -32231,7 +32231,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>clients ask a server every time</source>
-        <translation>客户端每次都询问服务器</translation>
+        <translation>客户端每次都查询服务器</translation>
     </message>
     <message>
         <source>clients keep a copy of the list</source>
@@ -35096,7 +35096,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 runs standalone: there is no election, and its own ACK is enough.</source>
-        <translation>%1 以单机模式运行：不进行选举，有它自己的 ACK 就够了。</translation>
+        <translation>%1 以单机模式运行：不进行选举，有自己的 ACK 就能提交。</translation>
     </message>
     <message>
         <source>Voting servers: %1.</source>
@@ -35108,15 +35108,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>All servers are initially down.</source>
-        <translation>起初全部停机。</translation>
+        <translation>起初没有服务器在运行。</translation>
     </message>
     <message>
         <source>Their disks are empty.</source>
-        <translation>它们的磁盘是空的。</translation>
+        <translation>磁盘上没有数据。</translation>
     </message>
     <message>
         <source>The table shows what is on their disks.</source>
-        <translation>它们磁盘上的内容见下表。</translation>
+        <translation>磁盘上的内容见下表。</translation>
     </message>
     <message>
         <source>&lt;b&gt;Disabled rule:&lt;/b&gt; %1 &lt;b&gt;Instead:&lt;/b&gt; %2</source>
@@ -35160,11 +35160,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>When a table uses one of your earlier answers, it refers to the answer by its label, such as &lt;i&gt;e1&lt;/i&gt;.</source>
-        <translation>表格用到你前面的答案时，会写出那个空的代号，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
+        <translation>表格引用前面的答案时，用该空的代号表示，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
     </message>
     <message>
         <source>A leader counts its own ACK and stops counting once it commits. Skip any cell with a dash: that answer depends on timing.</source>
-        <translation>leader 自己的 ACK 也计入，提交之后不再计数。标有短横线的空取决于时序，不必填写。</translation>
+        <translation>leader 自己的 ACK 也计入，提交之后不再计数。标有短横线的格子，答案取决于时序，不必填写。</translation>
     </message>
     <message>
         <source>The run continues, but this worksheet stops at %1 to save space.</source>
@@ -35248,11 +35248,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Additional transactions not listed here: %1</source>
-        <translation>此处未列出的后续事务：%1</translation>
+        <translation>另有 %1 个后续事务未列出</translation>
     </message>
     <message>
         <source>%1, proposed by the winner of election %2</source>
-        <translation>%1，由第 %2 次选举的当选者提议</translation>
+        <translation>%1，由第 %2 次选出的 leader 提议</translation>
     </message>
     <message>
         <source>%1, not committed</source>
