@@ -19695,8 +19695,8 @@ Screenshots: %1, saved in %2</source>
         <translation>接下来 C1 读取 /a 三次，分别带上 Watcher w1、w2 和 w3。</translation>
     </message>
     <message>
-        <source>Each request carries only watch=true. S1 keeps one entry, for C1&apos;s connection, and the watchers stay in C1.</source>
-        <translation>每个请求都只带 watch=true。S1 只记下一条，即 C1 的连接；Watcher 都留在 C1 里。</translation>
+        <source>Each request carries only watch=true. The server keeps one entry, for C1&apos;s connection, and the watchers stay in C1.</source>
+        <translation>每个请求都只带 watch=true。服务器只记下一条，即 C1 的连接；Watcher 都留在 C1 里。</translation>
     </message>
 </context>
 <context>
