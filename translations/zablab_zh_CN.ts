@@ -8181,7 +8181,7 @@
     </message>
     <message>
         <source>A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their currentEpoch, the last term that they took part in (peerEpoch).</source>
-        <translation>选票中有两个 epoch：逻辑时钟（electionEpoch）只表示选票属于哪一轮；给候选者排名用的是它的 currentEpoch，即它最近经历的任期（peerEpoch）。</translation>
+        <translation>选票中有两个 epoch：一个是逻辑时钟（electionEpoch），只表示选票属于哪一轮；另一个是 peerEpoch，即候选者的 currentEpoch（最近经历的任期），比较候选者时用的是后者。</translation>
     </message>
     <message>
         <source>Right, on one condition:</source>
@@ -11796,7 +11796,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why a follower applies a transaction only on COMMIT</source>
-        <translation>为什么 follower 只在 COMMIT 到来时才应用事务</translation>
+        <translation>为什么 follower 要等收到 COMMIT 才应用事务</translation>
     </message>
     <message>
         <source>Why transactions are committed in zxid order</source>
@@ -11964,7 +11964,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
-        <translation>同样的场景，这次没有该缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1，这两台先启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 只有 1.1，这两台先启动。</translation>
     </message>
     <message>
         <source>The symptom: a server that missed an election came back with an extra write and kept it. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. They will restart first.</source>
@@ -11972,7 +11972,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
-        <translation>同样的场景，这次没有该缺陷。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，应在 3 秒内恢复服务。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。写 1.2 时 S1 停机，现在则是 S2 停机。S1 和 S3 已过半，应在 3 秒内恢复服务。</translation>
     </message>
     <message>
         <source>The symptom: an ensemble with a quorum took two attempts and 20 s to start. S1 was down when 1.2 was written, and this time S2 is down. S1 and S3 form a quorum and have 3 s to start serving clients.</source>
@@ -12156,7 +12156,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. A zxid is an epoch plus a 32-bit counter, but here the counter stops at 3. Next, C1 and C2 open sessions (transactions 1.1 and 1.2).</source>
-        <translation>同样的场景，这次没有该缺陷。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。接下来 C1 和 C2 创建会话（事务 1.1 和 1.2）。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。zxid 由 epoch 和 32 位的计数器组成；这里计数器到 3 为止。接下来 C1 和 C2 创建会话（事务 1.1 和 1.2）。</translation>
     </message>
     <message>
         <source>Next, C1 sends a write. It would get zxid 1.3, the last one available. What will the leader do?</source>
@@ -12192,7 +12192,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
-        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动。C1 创建临时节点 /alive（事务 1.2），然后 S1 加入。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S2 和 S3 启动。C1 创建临时节点 /alive（事务 1.2），然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 has joined and has /alive, too. Now S1 loses power. While S1 is down, C1 will close its session. That transaction, 1.3, will delete /alive.</source>
@@ -12228,7 +12228,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动。接下来 C1 创建会话（事务 1.1）。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S2 和 S3 启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S3&apos;s log ends at 1.2, but it has applied only 1.1 to its tree. Now S2 restarts, S1 starts, and the two form a quorum. Neither has heard of 1.2.</source>
@@ -12252,7 +12252,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S1 and S3 start, and C1 writes /a = 1 (transaction 1.2).</source>
-        <translation>同样的场景，这次没有该缺陷。S1 和 S3 启动，C1 写 /a = 1（事务 1.2）。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S1 和 S3 启动，C1 写 /a = 1（事务 1.2）。</translation>
     </message>
     <message>
         <source>S3 is the leader, S1 is a follower, and /a = 1 is committed. Now S2 starts with an empty disk, so it will need a snapshot.</source>
@@ -12276,7 +12276,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Only S3 has 1.2, the last write of an earlier leader. Each disk write takes 100 ms. Now S1 and S3 start. When is it safe for S3 to serve clients?</source>
-        <translation>同样的场景，这次没有该缺陷。前任 leader 的最后一个事务 1.2 只在 S3 上。S1 和 S3 启动。每次写盘要 100 毫秒。S3 什么时候才可以提供服务？</translation>
+        <translation>还是同一个场景，但缺陷已经修复。前任 leader 的最后一个事务 1.2 只在 S3 上。S1 和 S3 启动。每次写盘要 100 毫秒。S3 什么时候才可以提供服务？</translation>
     </message>
     <message>
         <source>S3 is cut off, and S1 lost power before 1.2 reached its disk. Now S1 restarts, S2 starts, and the two form a quorum. Neither has 1.2. What will happen to that write?</source>
@@ -12300,7 +12300,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now S1 and S2 start. S3 will join them later.</source>
-        <translation>同样的场景，这次没有该缺陷。S1 和 S2 启动；S3 随后加入。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S1 和 S2 启动；S3 随后加入。</translation>
     </message>
     <message>
         <source>From now on, C1 writes nonstop, and each disk write takes a second, so there is always an uncommitted proposal. S3 joins and has 5 s to catch up with the others. Will it make it?</source>
@@ -12320,7 +12320,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
-        <translation>同样的场景，这次没有该缺陷。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S2 和 S3 启动；S1 保持停机。三台都有 1.1。接下来 C1 创建会话（事务 2.1）。</translation>
     </message>
     <message>
         <source>S1 is still writing 2.1. The new epoch can&apos;t be written yet, so S1&apos;s disk has epoch 1. Now S1 loses power, and S3 is cut off.</source>
@@ -12576,7 +12576,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
-        <translation>同样的场景，这次没有该缺陷。所有服务器启动。接下来 C1 创建会话（事务 1.1）。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。所有服务器启动。接下来 C1 创建会话（事务 1.1）。</translation>
     </message>
     <message>
         <source>S3 is the leader, and 1.1 is on every disk. From now on, a disk write takes 200 ms on S3 and a full second on S1. Next, C1 creates /x (transaction 1.2).</source>
@@ -12656,7 +12656,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
-        <translation>同样的场景，这次没有该缺陷。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。断电时 S3 是 leader，1.2 只写进了 S3 自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 has been elected. A new leader starts by writing a snapshot of its tree, and S3&apos;s snapshot includes 1.2. Next, both servers lose power before S1 hears about 1.2. Then S1 and S2 start.</source>
@@ -12684,7 +12684,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
-        <translation>同样的场景，这次没有该缺陷。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S2 is the leader. It doesn&apos;t know about transaction 1.2 in S3&apos;s log, so it has sent S3 a snapshot containing 1.1 and 2.1. Next, C1 opens a session on S2 (transaction 3.1).</source>
@@ -12744,7 +12744,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
-        <translation>同样的场景，这次没有该缺陷。之前的一次故障后，S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。之前的一次故障后，S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
         <source>S3 is the leader. It sent S1 a TRUNC to 1.1, then 1.3 with its COMMIT, then NEWLEADER. S1 will apply 1.3 right away but won&apos;t save it to disk until NEWLEADER arrives. The connection will break before then. What state will S1 be in?</source>
@@ -12888,7 +12888,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. Now all servers start.</source>
-        <translation>同样的场景，这次没有该缺陷。所有服务器启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。所有服务器启动。</translation>
     </message>
     <message>
         <source>S1 has 1.1 and 1.2, like the other servers. The fix (so far only in ZooKeeper&apos;s main branch): if the tree is ahead of the log, the server reloads the tree from disk.</source>
@@ -12900,7 +12900,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The symptom: a new leader failed to send a committed transaction to its follower. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>故障现象：新 leader 没有把一个已提交的事务同步给其他服务器。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>故障现象：新 leader 没有把一个已提交的事务同步给其他服务器。S3 有 1.1 和 1.2，其他服务器只有 1.1。现在启动 S2 和 S3。</translation>
     </message>
     <message>
         <source>S3 is the leader and has sent 1.2 to S2 in a DIFF. Now S3 loses power, and S1 starts. S2 will become the leader because its log is longer. What will S2 send to S1?</source>
@@ -12916,7 +12916,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.1 and 1.2, and the other servers have only 1.1. Now S2 and S3 start.</source>
-        <translation>同样的场景，这次没有该缺陷。S3 有 1.1 和 1.2，其他的只有 1.1。S2 和 S3 启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S3 有 1.1 和 1.2，其他服务器只有 1.1。现在启动 S2 和 S3。</translation>
     </message>
     <message>
         <source>S2 sent 1.2. DIFFs are built from the committedLog, and 1.2 is in it. Next, C1 opens a session, which adds one more transaction.</source>
@@ -12948,7 +12948,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 has 1.2 but not 1.3. S1 and S2 have 1.3 but not 1.2. S4 has neither. Now S1, S2, and S3 start.</source>
-        <translation>同样的场景，这次没有该缺陷。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
+        <translation>还是同一个场景，但缺陷已经修复。S3 有 1.2 没有 1.3，S1 和 S2 有 1.3 没有 1.2，S4 两个都没有。S1、S2 和 S3 启动。</translation>
     </message>
     <message>
         <source>S3 sent both 1.3 and 2.1. The fix (3.9.4): transactions received during synchronization are also added to the committedLog.</source>
@@ -13520,7 +13520,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>This is the correct order: nothing is lost, and nothing hangs. A server that claims to be in an epoch has that epoch&apos;s history on disk. leaderLogCompleteness depends on this.</source>
-        <translation>这才是正确的顺序，既不丢数据，也不会卡住。服务器只要声称处于某个 epoch，磁盘上就有该 epoch 同步来的全部事务。leaderLogCompleteness 靠的就是这一点。</translation>
+        <translation>这才是正确的顺序，既不丢数据，也不会卡住。只要服务器表明自己已进入某个 epoch，进入时同步到的事务就一定都已落盘。leaderLogCompleteness 靠的就是这一点。</translation>
     </message>
     <message>
         <source>S1&apos;s disk is now full. Next, C1 opens a session (transaction 1.1).</source>
@@ -13812,7 +13812,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each server will vote for itself first. All the logs are empty, so the server id breaks the tie, and every server will end up voting for S5.</source>
-        <translation>每台服务器将先投自己。大家都没有数据，所以比 myid，最后都会投给 S5。</translation>
+        <translation>每台服务器都会先投自己一票。由于都没有数据，只能比 myid，所以最后大家都会投给 S5。</translation>
     </message>
     <message>
         <source>The leader has collected the accepted epochs from a quorum and added 1 to the highest one. The result is epoch 1.</source>
@@ -15964,7 +15964,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>With the correct version, both znodes changed at once.</source>
-        <translation>版本正确时，两个 znode 同时改变。</translation>
+        <translation>这次版本号对了，两个 znode 同时更新成功。</translation>
     </message>
     <message>
         <source>Read-only mode: stale data is better than none</source>
@@ -24995,7 +24995,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s library stopped using its session, so %A could no longer count on its place at %T.</source>
-        <translation>%A 的客户端库放弃了会话，%A 在 %T 队列中的位置随之作废。</translation>
+        <translation>%A 的客户端库放弃了会话，因此 %A 不能再认为自己还在 %T 的队列中。</translation>
     </message>
     <message>
         <source>%A could no longer use its session, so it could not continue at %T.</source>
@@ -25832,7 +25832,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Duplicate packet</source>
-        <translation>复制数据包</translation>
+        <translation>让数据包重复送达</translation>
     </message>
     <message>
         <source>Deliver packet first</source>
@@ -26152,7 +26152,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>One normal step</source>
-        <translation>常规的一步</translation>
+        <translation>标准步长</translation>
     </message>
     <message>
         <source>Back to your run</source>
@@ -26581,7 +26581,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Edit your lecture</source>
-        <translation>编辑你的讲课内容</translation>
+        <translation>编辑讲课内容</translation>
     </message>
     <message>
         <source>Reword this question…</source>
@@ -30673,7 +30673,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2, because %1 had that committed write when it won.</source>
-        <translation>%2：这次写入已提交，%1 当选时就有。</translation>
+        <translation>%2，因为 %1 当选时已经有这次已提交的写入。</translation>
     </message>
     <message>
         <source>%2, because %1 had logged that write, although its COMMIT never reached %1.</source>
