@@ -140,9 +140,13 @@ std::int64_t stepThatTells(const ResultAim& aim, const PlayedRun& run) {
         const bool hasScriptAhead = !ahead.player.atEnd() || ahead.player.isReplaying();
         return hasResult || (!hasScriptAhead && !lab.awaitsVerdict());
     };
-    for (int units = 0; units < kMostUnitsOfWay && lab.step() < aim.latestStep && !isOver(); ++units)
+    // The way to a known result has an end, however far that is, so only what follows counts toward the limit.
+    for (int units = 0; units < kMostUnitsOfWay && lab.step() < aim.latestStep && !isOver(); ++units) {
+        const std::int64_t before = lab.step();
         if (const Unit unit = ahead.player.next(); !continuesScript(unit) && unit != Unit::Say && unit != Unit::Ended)
             break;
+        if (lab.step() > before && lab.step() <= aim.step) units = 0;
+    }
     return aim.isKnown ? std::max(aim.step, lab.step()) : lab.step();
 }
 

@@ -118,6 +118,7 @@ private slots:
         QTest::addColumn<quint64>("seed");
         for (const std::uint64_t seed : seedsToTry(4, 100))
             QTest::addRow("ZAB_SEED=%llu", quint64{seed}) << quint64{seed};
+        QTest::newRow("a result that waits for the votes is far away") << quint64{26};
     }
     void aRandomLectureTakesFewPresses() {
         const QFETCH(quint64, seed);
