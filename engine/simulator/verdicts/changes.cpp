@@ -377,8 +377,10 @@ private:
             else if (m_reach.leading(now)->epoch != m_baseline.m_epoch) detail(clauseOf(ElectedAgain, now));
             if (m_reach.leading(now)->epoch != m_baseline.m_epoch) addOwnVoters(now);
         }
-        for (Clause& absence : absencesOf(m_reach, m_baseline.m_inService - m_reach.inService()))
-            detail(std::move(absence));
+        // A count of the working voters adds up only beside all who are missing, not only those who have just gone.
+        const ServerSet missed =
+            !now && any(m_reach.up) && obstacleToElection(m_reach) ? m_reach.all : m_baseline.m_inService;
+        for (Clause& absence : absencesOf(m_reach, missed - m_reach.inService())) detail(std::move(absence));
         if (const ServerSet back = m_reach.inService() - m_baseline.m_inService; any(back))
             detail(clauseOf(ServeAgain, back));
     }

@@ -278,6 +278,17 @@ private slots:
         QCOMPARE(std::ranges::count_if(whatChanged(run.own), saysDown), 1);
     }
 
+    void tooFewVotersComeWithAllWhoAreDown() {
+        OwnPlayer run(scriptOf(onFiveServers(
+            R"(C1 connect S1; run 1s; C1 create /a; run 1s; crash S2 S3; C1 set /a "x"; run 20ms; crash S4; run 1s)")));
+        QVERIFY(run.play());
+        const std::vector<ChangeLine> lines = whatChanged(run.own);
+        const auto down =
+            std::ranges::find(lines, ClauseId::Down, [](const ChangeLine& line) { return line.clause.id; });
+        QVERIFY(down != lines.end());
+        QCOMPARE(std::get<ServerSet>(down->clause.values.front()).count(), 3);
+    }
+
     void aReasonNamesTheWholeAction_data() {
         QTest::addColumn<QString>("lines");
         QTest::addColumn<QString>("subject");
