@@ -35059,6 +35059,14 @@ Screenshots: %1, saved in %2</source>
         <source>path → watchers</source>
         <translation>路径 → Watcher</translation>
     </message>
+    <message>
+        <source>%1 had %2</source>
+        <translation>%1 原来到 %2</translation>
+    </message>
+    <message>
+        <source>had %1</source>
+        <translation>原为 %1</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -50,7 +50,22 @@ const LogRow* featuredRecoveryOf(const ViewInput& in, const std::vector<LogRow>&
     return row->recovery.mode == SyncMode::None ? nullptr : &*row;
 }
 
-void drawRecoveryTag(Canvas& canvas, const ViewInput& in, const LogRow& row, const QRectF& room) {
+/// An answer speaks of the logs as they were at its question, so a log that has caught up since says where it ended.
+bool tellsOldEnd(const ViewInput& in, const LogRow& row) {
+    return in.isPlain() && in.shows(Detail::Zxids) && !in.options.evidence.empty() && row.recovery.isOver &&
+           row.recovery.had.counter() > 0;
+}
+
+void drawRecoveryTag(Canvas& canvas, const ViewInput& in, const LogRow& row, QRectF room) {
+    if (tellsOldEnd(in, row)) {
+        const double height = room.height() / (in.shows(Detail::Sync) ? 2 : 1);
+        const QString had = zxidWord(row.recovery.had);
+        canvas.begin(keyOf("old end", row.server->id.value), {}, lineOf(room, 0, height));
+        canvas.describe(ViewText::tr("%1 had %2").arg(serverWord(row.server->id, in.cluster.myIds), had));
+        canvas.text(lineOf(room, 0, height), {ViewText::tr("had %1").arg(had), had},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+        room.setTop(room.top() + height);
+    }
     if (row.recovery.mode == SyncMode::None || !in.shows(Detail::Sync)) return;
     const double height = std::min(1.5, room.height());
     const QRectF tag = lineOf(room, (room.height() - height) / 2, height);
@@ -93,7 +108,9 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     std::erase_if(rows, [&roster](const LogRow& row) { return !roster.rowOf(row.server->id); });
     const QRectF& lanes = roster.lanes;
     double tag = 0;
-    if (featuredRecoveryOf(in, rows)) tag = lanes.width() >= 50 ? 7.8 : 3.9;
+    const bool hasOldEnd = std::ranges::any_of(rows, [&in](const LogRow& row) { return tellsOldEnd(in, row); });
+    if (hasOldEnd) tag = 4.4;
+    if (featuredRecoveryOf(in, rows)) tag = lanes.width() >= 50 ? 7.8 : std::max(tag, 3.9);
     const std::vector<LogColumn> columns =
         logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, in, rows, roster));
     const ServerView* leader = shownLeader(in);
