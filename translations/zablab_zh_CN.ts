@@ -35067,6 +35067,14 @@ Screenshots: %1, saved in %2</source>
         <source>had %1</source>
         <translation>原为 %1</translation>
     </message>
+    <message>
+        <source>asked for it</source>
+        <translation>已申请锁</translation>
+    </message>
+    <message>
+        <source>asked</source>
+        <translation>已申请</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -189,7 +189,7 @@ void drawLockKey(Canvas& canvas, const LockPicture& picture, std::optional<QPoin
     constexpr double kRadius = 0.75;
     const std::vector<LockColumn>& columns = picture.line.columns;
     const auto first = std::ranges::find_if(columns, &LockColumn::exists);
-    const bool isOnZnode = !onCard && first != columns.end() && isChain(picture.recipe.kind) &&
+    const bool isOnZnode = !onCard && first != columns.end() && !first->hidesPart && isChain(picture.recipe.kind) &&
                            !first->is(RecipeState::Holding) && !picture.in.cluster.isReal();
     // On a phone, a notification needs the room below the znodes.
     if (!onCard && (!isOnZnode || (canvas.isNarrow() && !picture.line.notifications.empty()))) return;
@@ -230,6 +230,7 @@ LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const Lo
     if (!client.alive && column.exists() && column.owner == column.client)
         return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
     if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");
+    if (column.hidesPart) return quiet(ViewText::tr("asked for it"), ViewText::tr("asked"), waiting);
     switch (column.part ? column.part->state : RecipeState::Done) {
         case RecipeState::Holding: return statusOfHolder(canvas, recipe, column);
         case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);

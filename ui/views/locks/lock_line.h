@@ -22,6 +22,7 @@ struct LockColumn {
     ClientId client = {};                  ///< 0: the column has no card
     const RecipePartView* part = nullptr;  ///< nullptr for a client that has crashed and is not in line
     int place = 0;                         ///< The client's position among those that wait, counted from 1.
+    bool hidesPart = false;  ///< A lesson asks who holds the lock, so the client is only said to have asked.
 
     int foldedZnodes = 0, foldedClients = 0;  ///< The numbers of znodes and clients that are folded into this column.
 

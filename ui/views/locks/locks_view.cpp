@@ -3,6 +3,7 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/real_ensemble/observed/seen_tree.h"
+#include "ui/views/kit/session_time.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/words/text/recipe_table.h"
@@ -133,6 +134,11 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     LockPicture picture{
         in, recipe, lockLineOf(in, recipe, columnsOf(kLockRoomyPitch), columnsOf(kLockLeastPitch)), {}, {}};
     picture.isBesideOther = isBesideOther;
+    for (LockColumn& column : picture.line.columns) {
+        column.hidesPart = !in.shows(Detail::Roles) && column.exists();
+        if (column.hidesPart) column.part = nullptr;
+    }
+    if (!in.shows(Detail::Roles) && isQuestionOpen(in)) picture.line.watches.clear();
     const auto count = static_cast<double>(std::max<std::size_t>(1, picture.line.columns.size()));
     picture.gap = std::clamp((area.width() / count - 6) * 0.25, area.width() < 25 ? 0.25 : 0.6, 2.8);
     picture.pitch = std::min(std::max(kLockWidestPitch, area.width() * 0.3), (area.width() + picture.gap) / count);
