@@ -35075,6 +35075,10 @@ Screenshots: %1, saved in %2</source>
         <source>asked</source>
         <translation>已申请</translation>
     </message>
+    <message>
+        <source>notification %1</source>
+        <translation>第 %1 次通知</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -16,6 +16,7 @@
 #include "ui/views/logs/logs_view.h"
 #include "ui/views/overview/overview_layout.h"
 #include "ui/views/overview/overview_view.h"
+#include "ui/views/question_steps.h"
 #include "ui/views/roster/roster_cards.h"
 #include "ui/views/roster/wires.h"
 #include "ui/views/sequence/sequence_view.h"
@@ -154,7 +155,7 @@ StageScene sceneOfView(ViewKind kind, const ViewInput& in, const Theme& theme, Q
     Canvas canvas(theme, size, in.options.words, in.options.lostWidth, zoom, scalingOf(kind, in.options));
     Canvas overlay = canvas;
     const double margin = canvas.isNarrow() ? 0.4 : 1;
-    const QRectF area = QRectF({}, canvas.size()).adjusted(margin, 0.6, -margin, -0.8);
+    const QRectF area = drawQuestionSteps(canvas, in, QRectF({}, canvas.size()).adjusted(margin, 0.6, -margin, -0.8));
     const ViewSpec& spec = specOf(kind);
     if (!canShow(kind, in.cluster.source)) drawOnlySimulated(canvas, kind, area);
     else if (!in.cluster.servers.empty())

@@ -83,6 +83,11 @@ QString observedCaption(const Trace& trace, StepSize size) {
     return step ? timeText(step->time, trace) + QStringLiteral("  ") + narrate(*step, trace) : QString();
 }
 
+QString captionOfText(const Event& text, const Narrator& narrator) {
+    const QString words = narrator.sentence(text, Voice::Log);
+    return text.kind == EventKind::Ask ? withoutSteps(words) : words;
+}
+
 }  // namespace
 
 Narration narrationOf(const Trace& trace) {
@@ -95,6 +100,12 @@ Narration narrationOf(const Trace& trace) {
     while (end > first && isNoise(trace.at(end - 1))) --end;
     if (said && said->id + 1 == end) n.text = said;
     return n;
+}
+
+QString withoutSteps(const QString& question) { return question.left(question.indexOf(u"\n1. ")); }
+
+QStringList stepsOfQuestion(const QString& question) {
+    return question.mid(withoutSteps(question).size()).split(u'\n', Qt::SkipEmptyParts);
 }
 
 const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind) {
@@ -121,7 +132,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
     const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
-        return narrator.sentence(*n.text, Voice::Log);
+        return captionOfText(*n.text, narrator);
     if (progress.shownResult)
         if (QString chosen = chosenAnswer(*progress.shownResult, trace.myIds()); !chosen.isEmpty()) return chosen;
     if (!progress.result.empty()) return verdictText({.clauses = progress.result}, trace.myIds());
@@ -130,7 +141,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     if (n.question) said = n.question;
     const bool isOfHistory = trace.beginning().hides(std::max(step.event, step.verdict));
     if (said && progress.keepsCaption && isOutdated(*said, trace, progress)) return {};
-    if (said && (progress.keepsCaption || isOfHistory)) return narrator.sentence(*said, Voice::Log);
+    if (said && (progress.keepsCaption || isOfHistory)) return captionOfText(*said, narrator);
     const bool isNews = !said || std::max(step.event, step.verdict) > said->id;
     // The lesson has summed up the steps since the last one, so only a verdict is as new as the picture.
     const Verdict* verdict = trace.lastVerdict(trace.size());
@@ -139,7 +150,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     if (isNews && said && inLesson && !progress.comparison)
         return withUntoldHealing(subjectCaption(trace, view, step), *said, step, trace);
     if (isNews || progress.comparison) return subjectCaption(trace, view, step);
-    if (said && inLesson && progress.playing) return narrator.sentence(*said, Voice::Log);
+    if (said && inLesson && progress.playing) return captionOfText(*said, narrator);
     if (progress.asking) return lessonText(progress.asking->question->text);
     if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();
     return subjectCaption(trace, view, step);  // from before the last text of the lesson that this branch has left

@@ -7,7 +7,7 @@
 #include "engine/simulator/trace/trace.h"
 #include "engine/teaching/badges/badge.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -24,6 +24,10 @@ struct Narration {
 
 /// Looks at no more than the newest 20,000 events.
 Narration narrationOf(const Trace& trace);
+
+/// A question can go on in lines that are numbered from "1. ". The picture lists those, and the caption has the rest.
+QStringList stepsOfQuestion(const QString& question);
+QString withoutSteps(const QString& question);
 
 /// What is said of that run in large type: a text of the lesson, or else the last step or its verdict.
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress);
