@@ -12,6 +12,8 @@
 namespace zab {
 namespace {
 
+constexpr std::size_t kLongestStory = 5;
+
 class EvidenceFinder {
 public:
     using K = EventKind;
@@ -80,7 +82,15 @@ public:
     void operator()(const that::Unanswered& c) { atClient(c.client, {K::ClientRequest}); }
     void operator()(const that::Notified& c) { atClient(c.client, {K::ClientWatchEvent}); }
     void operator()(const that::CalledBack& c) {
-        atClient(c.client, {K::CallbackStarted, K::ReplyCallbackStarted, K::ClientEventQueued});
+        if (!c.times) return atClient(c.client, {K::CallbackStarted, K::ReplyCallbackStarted, K::ClientEventQueued});
+        // A count is explained only by all the calls that it counts.
+        add({c.client});
+        EventId before = m_lab.trace().size();
+        const auto isEarlierCall = [&](const Event& e) {
+            return e.id < before && e.kind == K::CallbackStarted && e.actor == ActorId(c.client);
+        };
+        for (std::int64_t told = 0; told < *c.times && told < static_cast<std::int64_t>(kLongestStory); ++told)
+            if (const Event* call = note(isEarlierCall)) before = call->id;
     }
     void operator()(const that::ClientIs& c) {
         atClient(c.client, {K::ClientConnected, K::ClientDisconnected, K::ClientSessionExpired});
@@ -148,7 +158,6 @@ private:
         return nullptr;
     }
     void tell(EventId id) {
-        constexpr std::size_t kLongestStory = 5;
         if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0)
             m_found.story.push_back(id);
     }

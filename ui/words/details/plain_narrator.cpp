@@ -176,6 +176,7 @@ QStringList PlainNarrator::reasons(const std::vector<Fact>& facts) const {
     QStringList sentences;
     for (const Fact& fact : facts) sentences << reason(fact);
     sentences.removeAll(QString());
+    sentences.removeDuplicates();
     if (sentences.isEmpty() && !facts.empty()) sentences << AnswerWords::of(facts.front(), m_trace);
     return sentences;
 }
