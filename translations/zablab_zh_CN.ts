@@ -4977,18 +4977,6 @@
         <translation>运行的服务器过半了吗？如果过半，就比较各自最后的 zxid：先比 epoch，再比计数器。</translation>
     </message>
     <message>
-        <source>%1 leads. Of the running servers, it has the newest last zxid, %2. The id would only break a tie.</source>
-        <translation>%1 当选。已启动的服务器里，%1 的 zxid 最大（%2）。zxid 相同时才比 myid。</translation>
-    </message>
-    <message>
-        <source>%1 leads, with %2. %3&apos;s log is no shorter, but it ends at %4, and the epoch counts first.</source>
-        <translation>%1 当选，它的 zxid 是 %2。选票先比 epoch，%3 的日志虽然不短，却只到 %4。</translation>
-    </message>
-    <message>
-        <source>%1 leads. Of the running servers, %2 have the newest last zxid, %3. The largest id breaks the tie.</source>
-        <translation>%1 当选。已启动的服务器里，%2 的 zxid 最大（都是 %3），再比 myid，大的胜出。</translation>
-    </message>
-    <message>
         <source>Nobody leads. A quorum needs %1 of the %2 servers, and we started only %3.</source>
         <translation>选不出 leader。%2 台服务器中过半需要 %1 台，而现在只启动了 %3 台。</translation>
     </message>
@@ -5015,10 +5003,6 @@
     <message>
         <source>Sort the five disks by speed, including the leader&apos;s. How many of them make a quorum?</source>
         <translation>把五块磁盘按快慢排序，leader 的也算在内。写完几块才过半？</translation>
-    </message>
-    <message>
-        <source>%1&apos;s ACK is the third, after %2&apos;s and %3&apos;s, and 3 of 5 are a quorum. Even the leader counts only once its disk is done.</source>
-        <translation>%2、%3 先确认，%1 的 ACK 第三个到，5 台中的 3 台就过半了。leader 自己也要写完磁盘才算数。</translation>
     </message>
     <message>
         <source>Every server must acknowledge a write.</source>
@@ -5097,16 +5081,8 @@
         <translation>保留到 %1。剩下的服务器里 %2 的日志最新，所以 %2 当选，并提交自己的整个日志。</translation>
     </message>
     <message>
-        <source>%1&apos;s log is empty, so the leader has no write to continue from, and SNAP sends the whole tree.</source>
-        <translation>%1 的日志是空的，无法增量补发，所以 leader 用 SNAP 发送整棵树。</translation>
-    </message>
-    <message>
         <source>SNAP is only for servers that are far behind.</source>
         <translation>只有落后很多的服务器才需要 SNAP。</translation>
-    </message>
-    <message>
-        <source>A few missing writes are enough for a SNAP.</source>
-        <translation>只缺几次写入也要用 SNAP。</translation>
     </message>
     <message>
         <source>The price has changed twice. Right now, C2 reads /price from %1. What does it get?</source>
@@ -5157,22 +5133,6 @@
         <translation>连接一断，临时节点就消失。</translation>
     </message>
     <message>
-        <source>C1 sets /a, and C2 watches or reads it: %1. How many times is C2 notified?</source>
-        <translation>C1 只修改 /a，C2 只监听或读取 /a。各操作依次为：%1。C2 会收到几次通知？</translation>
-    </message>
-    <message>
-        <source>set</source>
-        <translation>修改</translation>
-    </message>
-    <message>
-        <source>watch</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
         <source>Go through the steps. At each change, is a watch still set?</source>
         <translation>一步一步看：每次修改时，监听还在吗？</translation>
     </message>
@@ -5183,10 +5143,6 @@
     <message>
         <source>Four times</source>
         <translation>四次</translation>
-    </message>
-    <message>
-        <source>Notifications: %1. A watch fires once, at the next change, and a plain read sets none. Changes without a watch: %2.</source>
-        <translation>通知 %1 次。监听只在下一次修改时触发一次，普通读取不会设置监听。有 %2 次修改发生时没有监听，所以没有通知。</translation>
     </message>
     <message>
         <source>%1 wakes up. It watches only the znode ahead of its own, and that was %2&apos;s.</source>
@@ -5265,10 +5221,6 @@
         <translation>服务器有多余的写入时，总是用 TRUNC。许多书上这么说，但从 ZooKeeper 3.5 起就不是了。</translation>
     </message>
     <message>
-        <source>C1 knows all servers, and its session timeout is %1 s. Only its server, %3, crashes. Is its ephemeral /job there %2 s later?</source>
-        <translation>C1 知道所有服务器的地址，会话超时时间是 %1 秒。现在只有它所连的 %3 崩溃。%2 秒后，C1 的临时节点 /job 是否还在？</translation>
-    </message>
-    <message>
         <source>%1 releases the lock. Pick the client that wakes up.</source>
         <translation>%1 释放锁，哪个客户端会被唤醒？</translation>
     </message>
@@ -5299,6 +5251,244 @@
     <message>
         <source>Is it too far behind? Is its last entry in the leader&apos;s committed log? Does that have a later epoch?</source>
         <translation>这台服务器是否落后太多？它的最后一条日志，leader 提交过吗？leader 有没有 epoch 更大的事务？</translation>
+    </message>
+    <message>
+        <source>A write needs %1 servers, but only %2 can count toward it.</source>
+        <translation>一次写入需要 %1 台服务器，而能算上的只有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 are %2 of the %3 servers that count, so no other server is needed.</source>
+        <translation>算数的服务器共 %3 台，%1 占了 %2 台，已经过半，不需要别的服务器。</translation>
+    </message>
+    <message>
+        <source>The old leader is not needed. %1 are %2 of the %3 servers that count, so they elect a new one.</source>
+        <translation>没有旧 leader 也行。算数的服务器共 %3 台，%1 占了 %2 台，能选出新 leader。</translation>
+    </message>
+    <message>
+        <source>%1 leads. Of the running servers, it had the newest last zxid, %2. The id would only break a tie.</source>
+        <translation>%1 当选。在运行的服务器中，它的最后一个 zxid（%2）最新。只有打平时才比 id。</translation>
+    </message>
+    <message>
+        <source>%1 leads, with %2. %3&apos;s log was no shorter, but it ended at %4, and the epoch counts first.</source>
+        <translation>%1 凭 %2 当选。%3 的日志并不比它短，但当时只到 %4，而先比的是 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 leads. Of the running servers, %2 had the newest last zxid, %3. The largest id breaks the tie.</source>
+        <translation>%1 当选。在运行的服务器中，%2 的最后一个 zxid 并列最新（%3），于是 id 最大的胜出。</translation>
+    </message>
+    <message>
+        <source>%1 had only %2, and %3 had %4.</source>
+        <translation>%1 当时只到 %2，而 %3 已经到了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both had %3, and then the larger id wins: %2.</source>
+        <translation>%1 和 %2 当时都到 %3，这时 id 大的胜出，也就是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 stays off, and only a running server can be elected.</source>
+        <translation>%1 没有启动，只有运行中的服务器才能当选。</translation>
+    </message>
+    <message>
+        <source>%1 would need %2 votes, and it can get only %3.</source>
+        <translation>%1 需要 %2 票，但最多只能得到 %3 票。</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 servers run, which is a quorum. They elect %3.</source>
+        <translation>%2 台服务器中有 %1 台在运行，已经过半，它们会选出 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s vote is from round %2, and %3 is already in round %4, so the two are not even compared.</source>
+        <translation>%1 的选票是第 %2 轮的，而 %3 已经到了第 %4 轮，所以这两张票根本不会拿来比较。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk takes %2 ms, so its ACK is one of the first two. The third is %3&apos;s, after %4 ms.</source>
+        <translation>%1 写盘要 %2 ms，它的 ACK 排在前两个，还不够过半。第三个 ACK 来自 %3，要等 %4 ms。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk takes %2 ms, and nobody waits for it. The third ACK is %3&apos;s, after %4 ms.</source>
+        <translation>%1 写盘要 %2 ms，提交不会等它。第三个 ACK 来自 %3，只要 %4 ms。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to epoch %2, which ends when its leader crashes. The write is in epoch %3.</source>
+        <translation>%1 属于 epoch %2，而这个 epoch 随着它的 leader 崩溃就结束了。这次写入在 epoch %3。</translation>
+    </message>
+    <message>
+        <source>%1 has the right epoch, but it keeps the old counter. Epoch %2 counts from 1 again.</source>
+        <translation>%1 的 epoch 对了，但沿用了旧的计数器。epoch %2 要从 1 重新计数。</translation>
+    </message>
+    <message>
+        <source>%1 has the counter, %2, in decimal. In hexadecimal, that is %3.</source>
+        <translation>%1 把计数器 %2 写成了十进制。十六进制应该是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is too short. The counter, %2, always takes eight digits: %3.</source>
+        <translation>%1 太短了。计数器 %2 总是占八位：%3。</translation>
+    </message>
+    <message>
+        <source>%1 begins with the counter, %2. The epoch, %3, comes first.</source>
+        <translation>%1 把计数器 %2 放在了前面。前面应该是 epoch，也就是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is kept, but it is not the last. %2 survives with %3, and a new leader commits all that it has.</source>
+        <translation>%1 会保留，但不是最后一条。幸存的 %2 有 %3，而新 leader 会提交自己的全部日志。</translation>
+    </message>
+    <message>
+        <source>Only the servers that crash have %1. The newest log that is left is %2&apos;s, which ends at %3.</source>
+        <translation>只有崩溃的服务器才有 %1。剩下的服务器中 %2 的日志最新，也只到 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log ended at %2, and the leader can continue from there, so a DIFF sends the rest, up to %3.</source>
+        <translation>%1 的日志原来只到 %2，leader 可以从那里接着发，所以用 DIFF 补齐到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 had %2, but the leader lacks it and has entries from a later epoch, so SNAP sends the whole tree.</source>
+        <translation>%1 原来有 %2，leader 却没有，而且 leader 的日志已进入后面的 epoch，所以用 SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log ended at %2, and the leader is at %3. That is too far for a DIFF, so SNAP sends the whole tree.</source>
+        <translation>%1 的日志原来只到 %2，而 leader 已经到了 %3。差得太多，DIFF 补不上，所以用 SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>A DIFF can only add writes. %1&apos;s %2 is not in the leader&apos;s log, so it has to go.</source>
+        <translation>DIFF 只能补，不能删。%1 的 %2 不在 leader 的日志里，必须去掉。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s last write, %2, is in the leader&apos;s log too, so there is nothing to cut.</source>
+        <translation>%1 的最后一次写入 %2 在 leader 的日志里也有，所以没有什么要截断的。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 and the leader&apos;s last write, %3, are from one epoch, so it is enough to cut the log.</source>
+        <translation>%1 的 %2 和 leader 的最后一次写入 %3 同属一个 epoch，所以截断日志就够了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 has to go, but the leader has writes of epoch %3. ZooKeeper sends no TRUNC across epochs.</source>
+        <translation>%1 的 %2 确实要去掉，但 leader 已有 epoch %3 的写入。ZooKeeper 不会跨 epoch 发 TRUNC。</translation>
+    </message>
+    <message>
+        <source>A server that has missed writes needs a SNAP.</source>
+        <translation>只要错过了写入，就得用 SNAP。</translation>
+    </message>
+    <message>
+        <source>The price of %1 is older than the leader&apos;s %3, and C2&apos;s sync waits until %2 has caught up.</source>
+        <translation>价格 %1 比 leader 上的 %3 旧，而 C2 的 sync 会等到 %2 追上 leader。</translation>
+    </message>
+    <message>
+        <source>C1 knows all servers, and uses %3, which crashes. Its session timeout is %1 s. Is its ephemeral /job there %2 s later?</source>
+        <translation>C1 知道所有服务器，正连着 %3，会话超时为 %1 s。现在 %3 崩溃。%2 s 后，C1 的临时节点 /job 还在吗？</translation>
+    </message>
+    <message>
+        <source>%1 s is less than the timeout of %2 s, so the session still lives, and /job with it.</source>
+        <translation>%1 s 还不到 %2 s 的超时时间，会话还在，/job 也就还在。</translation>
+    </message>
+    <message>
+        <source>%1 s is more than the timeout of %2 s, so the session expires, and /job goes with it.</source>
+        <translation>%1 s 已经超过 %2 s 的超时时间，会话过期，/job 随之删除。</translation>
+    </message>
+    <message>
+        <source>All servers know the session, not only %1. C1 reconnects long before its %2 s are up.</source>
+        <translation>会话不只在 %1 上，所有服务器都知道它。%2 s 远远没到，C1 就已经重连了。</translation>
+    </message>
+    <message>
+        <source>A close does not wait for the timeout of %1 s. /job is gone long before %2 s have passed.</source>
+        <translation>关闭会话不用等 %1 s 的超时。不到 %2 s，/job 早就删除了。</translation>
+    </message>
+    <message>
+        <source>These steps happen one after the other. How many times is C2 notified?</source>
+        <translation>这些步骤依次发生。C2 会收到几次通知？</translation>
+    </message>
+    <message>
+        <source>%1
+%2. %3</source>
+        <translation>%1
+%2. %3</translation>
+    </message>
+    <message>
+        <source>C1 changes /a</source>
+        <translation>C1 修改 /a</translation>
+    </message>
+    <message>
+        <source>C2 watches /a</source>
+        <translation>C2 监听 /a</translation>
+    </message>
+    <message>
+        <source>C2 only reads /a</source>
+        <translation>C2 只读取 /a</translation>
+    </message>
+    <message>
+        <source>The change in step %1 finds no watch. C2 hears of %2 of the %3 changes.</source>
+        <translation>第 %1 步修改时没有监听。%3 次修改中，C2 收到通知的有 %2 次。</translation>
+    </message>
+    <message>
+        <source>C2 sets a watch in step %1, and the change in step %2 fires it. That is notification number %3.</source>
+        <translation>C2 在第 %1 步设置了监听，第 %2 步的修改会触发它。这是第 %3 次通知。</translation>
+    </message>
+    <message>
+        <source>%1 is the client that leaves, so it is not waiting for anything.</source>
+        <translation>%1 正是离开的那个客户端，它没有在等任何通知。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode has the lowest number, so %1 watches nothing.</source>
+        <translation>%1 的节点编号最小，所以它不监听任何节点。</translation>
+    </message>
+    <message>
+        <source>%1 watches only %2&apos;s znode, which stays. The znode that goes is %3&apos;s.</source>
+        <translation>%1 只监听 %2 的节点，那个节点还在。被删除的是 %3 的节点。</translation>
+    </message>
+    <message>
+        <source>%1 is right behind %2, so it watches the znode that goes.</source>
+        <translation>%1 紧排在 %2 后面，监听的正是被删除的那个节点。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode has the number %2, and %3&apos;s has %4, which is lower.</source>
+        <translation>%1 的节点编号是 %2，而 %3 的是 %4，更小。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode is gone, so %1 is no longer in line.</source>
+        <translation>%1 的节点已经删除，它不在队列里了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode has the lowest number, and that alone gives %1 the lock.</source>
+        <translation>%1 的节点编号最小，单凭这一点，锁就归它。</translation>
+    </message>
+    <message>
+        <source>%1 had only %2, and %3 had %4. Epoch %5 outranks any counter of an older epoch.</source>
+        <translation>%1 当时只到 %2，而 %3 已经到了 %4。旧 epoch 的计数器再大，也比不过 epoch %5。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s ACK is the third, after %2&apos;s and %3&apos;s, and 3 of 5 are a quorum. Even the leader counts only after its disk is done.</source>
+        <translation>%2、%3 先确认，%1 的 ACK 第三个到，5 台中的 3 台就过半了。leader 自己的 ACK 也要等写完磁盘才计入。</translation>
+    </message>
+    <message>
+        <source>%1 needs epoch %2, but only a new leader begins an epoch. The write is in epoch %3.</source>
+        <translation>%1 属于 epoch %2，而每换一任 leader，epoch 才加 1。这里只到 epoch %3。</translation>
+    </message>
+    <message>
+        <source>%1 starts. The leader, %2, is set to resend only its last 500 writes. How does it bring %1 up to date?</source>
+        <translation>%1 启动。按这里的配置，leader %2 只能补发最近 500 次写入。它会怎样让 %1 追上进度？</translation>
+    </message>
+    <message>
+        <source>%1 has missed %2 writes, and the leader can resend 500. It need not send the whole tree.</source>
+        <translation>%1 错过了 %2 次写入，而 leader 能补发 500 次，用不着发送整棵树。</translation>
+    </message>
+    <message>
+        <source>%1 has missed %2 writes, and the leader can resend only 500.</source>
+        <translation>%1 错过了 %2 次写入，而 leader 只能补发 500 次。</translation>
+    </message>
+    <message>
+        <source>The price of %1 has not reached %2 yet, whose tree still has %3.</source>
+        <translation>价格 %1 还没传到 %2，它的树里还是 %3。</translation>
+    </message>
+    <message>
+        <source>The price of %1 has not reached %2 yet. Only C3 waits for it, so C2 gets %3.</source>
+        <translation>价格 %1 还没传到 %2。只有 C3 在等它，C2 读到的是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is an earlier price. %2&apos;s tree already has %3.</source>
+        <translation>%1 是以前的价格，%2 的树里已经是 %3 了。</translation>
+    </message>
+    <message>
+        <source>Notifications: %1. A watch reports only the next change after it was set. Changes without a watch: %2.</source>
+        <translation>通知 %1 次。监听只报告设置之后的下一次修改。有 %2 次修改发生时没有监听。</translation>
     </message>
 </context>
 <context>
@@ -26560,10 +26750,6 @@ Screenshots: %1, saved in %2</source>
         <translation>练习</translation>
     </message>
     <message>
-        <source>Gives you ten new problems, with your weakest skills first</source>
-        <translation>给你十道新题，从最薄弱的技能开始</translation>
-    </message>
-    <message>
         <source>Practice this lesson</source>
         <translation>练习本课</translation>
     </message>
@@ -26642,6 +26828,18 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Move the cursor, go to it, or show the whole run. Ctrl+arrow keys zoom and pan.</source>
         <translation>移动游标、跳到游标处或显示整次运行。Ctrl 加方向键可以缩放和平移。</translation>
+    </message>
+    <message>
+        <source>Gives you ten new problems on your weakest skills</source>
+        <translation>针对你最薄弱的技能出十道新题</translation>
+    </message>
+    <message>
+        <source>Review what is due</source>
+        <translation>复习到期的内容</translation>
+    </message>
+    <message>
+        <source>Retry missed questions</source>
+        <translation>重做答错的问题</translation>
     </message>
 </context>
 <context>
@@ -26795,6 +26993,13 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Your %1 marks the start of epoch %3, and is not a write.</source>
         <translation>你输入的 %1 标记 epoch %3 的开始，不是事务。</translation>
+    </message>
+</context>
+<context>
+    <name>Skills</name>
+    <message>
+        <source>%1: mastered ✓</source>
+        <translation>%1：已掌握 ✓</translation>
     </message>
 </context>
 <context>
@@ -35068,16 +35273,16 @@ Screenshots: %1, saved in %2</source>
         <translation>原为 %1</translation>
     </message>
     <message>
+        <source>notification %1</source>
+        <translation>第 %1 次通知</translation>
+    </message>
+    <message>
         <source>asked for it</source>
         <translation>已申请锁</translation>
     </message>
     <message>
         <source>asked</source>
         <translation>已申请</translation>
-    </message>
-    <message>
-        <source>notification %1</source>
-        <translation>第 %1 次通知</translation>
     </message>
 </context>
 <context>
@@ -38504,6 +38709,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>Votes</source>
         <translation>谁投给谁</translation>
     </message>
+    <message>
+        <source>What happened</source>
+        <translation>经过</translation>
+    </message>
 </context>
 <context>
     <name>zab::DocumentActions</name>
@@ -39654,10 +39863,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>课程</translation>
     </message>
     <message>
-        <source>Continue with lesson %1</source>
-        <translation>继续第 %1 课</translation>
-    </message>
-    <message>
         <source>A lecture, server logs, or a zoo.cfg</source>
         <translation>课堂记录、服务器日志或 zoo.cfg</translation>
     </message>
@@ -39698,14 +39903,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>第 %1 站（共 %2 站）：%3</translation>
     </message>
     <message>
-        <source>See what you have learned</source>
-        <translation>看看你学到了什么</translation>
-    </message>
-    <message>
-        <source>Both hours  ✓</source>
-        <translation>两个小时都已学完  ✓</translation>
-    </message>
-    <message>
         <source>Continue the second hour</source>
         <translation>继续第二个小时</translation>
     </message>
@@ -39734,16 +39931,54 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>已看 %1 / %2</translation>
     </message>
     <message>
-        <source>Skills mastered (3 in a row): %1 of %2</source>
-        <translation>已掌握技能（连对 3 题）：%1 / %2</translation>
-    </message>
-    <message>
         <source>Teach the note</source>
         <translation>讲这份笔记</translation>
     </message>
     <message>
         <source>Check a note, or an interview answer</source>
         <translation>检验笔记和面试题的答案</translation>
+    </message>
+    <message>
+        <source>Skills mastered: %1 of %2</source>
+        <translation>已掌握的技能：%1 / %2</translation>
+    </message>
+    <message>
+        <source>If you are new to ZooKeeper</source>
+        <translation>适合刚接触 ZooKeeper 的人</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n skills</source>
+        <translation>
+            <numerusform>%n 项技能</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n questions that you missed</source>
+        <translation>
+            <numerusform>%n 道错题</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n claims that you missed</source>
+        <translation>
+            <numerusform>%n 道答错的判断题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Today&apos;s review</source>
+        <translation>今日复习</translation>
+    </message>
+    <message>
+        <source>Next: lesson %1</source>
+        <translation>接下来：第 %1 课</translation>
+    </message>
+    <message>
+        <source>Next: a challenge</source>
+        <translation>接下来：做个挑战</translation>
+    </message>
+    <message>
+        <source>Mastered %1</source>
+        <translation>已掌握 %1</translation>
     </message>
 </context>
 <context>
@@ -40147,14 +40382,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>That was a question you missed earlier.</source>
-        <translation>这是你之前答错的问题。</translation>
-    </message>
-    <message>
-        <source>Go to lesson %1</source>
-        <translation>转到第 %1 课</translation>
-    </message>
-    <message>
         <source>You have reached the end. Click a power button to try a fault of your own.</source>
         <translation>到这里就结束了。单击电源按钮，自己制造一次故障试试。</translation>
     </message>
@@ -40167,10 +40394,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>%1你答对了 %2 题（共 %3 题）。</translation>
     </message>
     <message>
-        <source>Retry a question from lesson %1</source>
-        <translation>重做第 %1 课的一个问题</translation>
-    </message>
-    <message>
         <source>Lesson %1: %2</source>
         <translation>第 %1 课：%2</translation>
     </message>
@@ -40181,10 +40404,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Take the tour</source>
         <translation>快速导览</translation>
-    </message>
-    <message>
-        <source>Retry a question from a story</source>
-        <translation>重做故事中的一道题</translation>
     </message>
 </context>
 <context>
@@ -40604,16 +40823,40 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>第二个小时结束了。请记住这些要点。</translation>
     </message>
     <message>
-        <source>Second hour (about %1 minutes)</source>
-        <translation>第二个小时（约 %1 分钟）</translation>
-    </message>
-    <message>
-        <source>Retry missed questions (%1)</source>
-        <translation>重做错题（%1）</translation>
-    </message>
-    <message>
         <source>Practice: ten new problems</source>
         <translation>练习：十道新题</translation>
+    </message>
+    <message>
+        <source>Still mastered</source>
+        <translation>依然掌握</translation>
+    </message>
+    <message>
+        <source>Mastered in this round</source>
+        <translation>本轮新掌握</translation>
+    </message>
+    <message>
+        <source>You got its question right this time</source>
+        <translation>这课的错题这次答对了</translation>
+    </message>
+    <message>
+        <source>Its question comes back in your next review</source>
+        <translation>这课的错题下次复习还会出现</translation>
+    </message>
+    <message>
+        <source>You got %1 of %2 right on the first try.</source>
+        <translation>%2 道题中，你一次答对了 %1 道。</translation>
+    </message>
+    <message>
+        <source>Missed. Solve all %1 kinds of problem in a row to master it.</source>
+        <translation>答错了。连续答对全部 %1 种题型才算掌握。</translation>
+    </message>
+    <message>
+        <source>Kinds of problem solved in a row: %1 of %2 (before: %3)</source>
+        <translation>%2 种题型已连续答对 %1 种（本轮之前：%3 种）</translation>
+    </message>
+    <message>
+        <source>Nothing else is due today.</source>
+        <translation>今天没有别的要复习了。</translation>
     </message>
 </context>
 <context>
@@ -40907,20 +41150,28 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>跳过</translation>
     </message>
     <message>
-        <source>You got %1 of %2 problems right on the first try.</source>
-        <translation>%2 道题中，你有 %1 道一次答对。</translation>
-    </message>
-    <message>
-        <source>Challenge: %1</source>
-        <translation>挑战：%1</translation>
-    </message>
-    <message>
-        <source>Ten more</source>
-        <translation>再来十题</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Problems come once you have learned their rules. Your path goes on here.</source>
+        <translation>学过规则之后才会出习题。先从这里接着学。</translation>
+    </message>
+    <message>
+        <source>Your path has not taught “%1” yet.</source>
+        <translation>你的学习路线还没讲到“%1”。</translation>
+    </message>
+    <message>
+        <source>Try it anyway</source>
+        <translation>仍要试试</translation>
+    </message>
+    <message>
+        <source>No skill or question is due today. What you missed today is due tomorrow.</source>
+        <translation>今天没有到期的技能或问题。今天答错的，明天再复习。</translation>
+    </message>
+    <message>
+        <source>You have no missed question from a lesson.</source>
+        <translation>课程中的问题没有答错的。</translation>
     </message>
 </context>
 <context>
@@ -41204,6 +41455,22 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>A tap adds a vote.</source>
         <translation>轻点一下就加一票。</translation>
+    </message>
+    <message>
+        <source>Correct. %1</source>
+        <translation>答对了。%1</translation>
+    </message>
+    <message>
+        <source>Not quite. %1</source>
+        <translation>没答对。%1</translation>
+    </message>
+    <message>
+        <source>Option %1 is wrong. %2</source>
+        <translation>选项 %1 不对。%2</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>打开这节课</translation>
     </message>
 </context>
 <context>
@@ -42360,16 +42627,8 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Retry missed questions</source>
-        <translation>重做答错的题</translation>
-    </message>
-    <message>
         <source>Save to a file…</source>
         <translation>保存到文件…</translation>
-    </message>
-    <message>
-        <source>Retry missed claims</source>
-        <translation>重做答错的判断题</translation>
     </message>
     <message>
         <source>Questions in lessons · %1
@@ -42380,12 +42639,8 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
 已完成的挑战：%3 个（共 %4 个）。学习进度只保存在这台电脑上。</translation>
     </message>
     <message>
-        <source>%1: %2 of %3 in a row</source>
-        <translation>%1：连对 %2 / %3</translation>
-    </message>
-    <message>
-        <source>%1: mastered ✓</source>
-        <translation>%1：已掌握 ✓</translation>
+        <source>Skills · Each dot is a kind of problem. Solve all kinds in a row to master the skill.</source>
+        <translation>技能 · 一个圆点代表一种题型。连续答对全部题型，就掌握了这项技能。</translation>
     </message>
 </context>
 <context>
@@ -42416,10 +42671,6 @@ Challenges won: %3 of %4. Your progress is stored only on this computer.</source
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Question %1 of %2</source>
-        <translation>第 %1 题（共 %2 题）</translation>
     </message>
 </context>
 <context>

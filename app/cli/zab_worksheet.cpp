@@ -102,8 +102,9 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
 QString writeProblemSheets(const WorksheetWords& read) {
     const QPageSize paper(usualPaper());
     std::vector<Picture> pages;
+    std::set<std::string> printed;
     for (int sheet = 0; sheet < read.sheets.value_or(1); ++sheet)
-        std::ranges::move(problemPages(read.skills, read.seed.value_or(kFirstSheet) + sheet, read.side, paper),
+        std::ranges::move(problemPages(read.skills, read.seed.value_or(kFirstSheet) + sheet, read.side, paper, printed),
                           std::back_inserter(pages));
     return writeWholeFile(read.out, pdfOf(pages, paper));
 }

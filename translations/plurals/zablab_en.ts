@@ -364,4 +364,28 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>zab::HomePage</name>
+    <message numerus="yes">
+        <source>%n skills</source>
+        <translation>
+            <numerusform>%n skill</numerusform>
+            <numerusform>%n skills</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n questions that you missed</source>
+        <translation>
+            <numerusform>%n question that you missed</numerusform>
+            <numerusform>%n questions that you missed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n claims that you missed</source>
+        <translation>
+            <numerusform>%n claim that you missed</numerusform>
+            <numerusform>%n claims that you missed</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

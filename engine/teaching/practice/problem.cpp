@@ -6,6 +6,8 @@
 #include "engine/script/language/lexer.h"
 #include "engine/teaching/practice/problem_writer.h"
 
+#include <numeric>
+
 namespace zab {
 namespace {
 
@@ -13,25 +15,34 @@ struct SkillRow {
     std::string_view id;
     Skill kind;
     PhraseForm<0> title;
+    int cases;
     void (*write)(practice::ProblemWriter&);
 };
 
 constexpr SkillRow kSkillRows[] = {
-    {"quorum", Skill::Quorum, say::skillQuorum, practice::quorum},
-    {"commit", Skill::Commit, say::skillCommit, practice::commit},
-    {"zxid", Skill::Zxid, say::skillZxid, practice::nextZxid},
-    {"election", Skill::Election, say::skillElection, practice::election},
-    {"read", Skill::Read, say::skillRead, practice::read},
-    {"watch", Skill::Watch, say::skillWatch, practice::watch},
-    {"lock", Skill::Lock, say::skillLock, practice::lock},
-    {"catching-up", Skill::CatchingUp, say::skillCatchingUp, practice::catchingUp},
-    {"vote", Skill::Vote, say::skillVote, practice::vote},
-    {"survival", Skill::Survival, say::skillSurvival, practice::survival},
-    {"session", Skill::Session, say::skillSession, practice::session},
+    {"quorum", Skill::Quorum, say::skillQuorum, 5, practice::quorum},
+    {"commit", Skill::Commit, say::skillCommit, 3, practice::commit},
+    {"zxid", Skill::Zxid, say::skillZxid, 4, practice::nextZxid},
+    {"election", Skill::Election, say::skillElection, 4, practice::election},
+    {"read", Skill::Read, say::skillRead, 4, practice::read},
+    {"watch", Skill::Watch, say::skillWatch, 4, practice::watch},
+    {"lock", Skill::Lock, say::skillLock, 4, practice::lock},
+    {"catching-up", Skill::CatchingUp, say::skillCatchingUp, 5, practice::catchingUp},
+    {"vote", Skill::Vote, say::skillVote, 4, practice::vote},
+    {"survival", Skill::Survival, say::skillSurvival, 3, practice::survival},
+    {"session", Skill::Session, say::skillSession, 4, practice::session},
 };
 static_assert(hasRowForEachKind(kSkillRows));
 
 const SkillRow& rowOfSkill(Skill skill) { return kSkillRows[static_cast<int>(skill)]; }
+
+/// A skill's numbers depend on its id and not on its place in the table, so that a new skill changes no link.
+Prng randomOf(Skill skill, std::int64_t seed) {
+    constexpr std::uint64_t kPrime = 1'000'003;
+    auto mixed = static_cast<std::uint64_t>(seed);
+    for (const char letter : skillId(skill)) mixed = mixed * kPrime + static_cast<unsigned char>(letter);
+    return Prng(mixed);
+}
 
 }  // namespace
 
@@ -45,18 +56,28 @@ std::optional<Skill> skillNamed(std::string_view id) {
 
 Phrase skillTitle(Skill skill) { return rowOfSkill(skill).title; }
 
-std::string problemText(const ProblemName& name, const Wording& wording) {
+int casesOf(Skill skill) { return rowOfSkill(skill).cases; }
+
+int caseOf(const ProblemName& name) {
+    const int cases = casesOf(name.skill);
+    std::vector<int> order(static_cast<std::size_t>(cases));
+    std::iota(order.begin(), order.end(), 0);
+    Prng random = randomOf(name.skill, ProblemName::kMostSeed + 1 + (name.seed - 1) / cases);
+    shuffleWith(random, order);
+    return order.at(static_cast<std::size_t>((name.seed - 1) % cases));
+}
+
+Problem problemOf(const ProblemName& name, const Wording& wording) {
     constexpr int kMostDraws = 20;
-    Prng random(static_cast<std::uint64_t>(name.seed * kSkills + static_cast<int>(name.skill)));
-    const std::string title = script::quoted(wording(say::problemTitle(skillTitle(name.skill), name.seed)));
-    std::optional<std::string> lines;
-    for (int draws = 0; !lines && draws < kMostDraws; ++draws) {
-        practice::ProblemWriter writer(random, name.isBasic, wording);
+    Prng random = randomOf(name.skill, name.seed);
+    std::optional<Problem> problem;
+    for (int draws = 0; !problem && draws < kMostDraws; ++draws) {
+        practice::ProblemWriter writer(name, random, wording);
         rowOfSkill(name.skill).write(writer);
-        lines = writer.finish();
+        problem = writer.finish();
     }
-    ZAB_CHECK(lines.has_value());
-    return "title " + title + '\n' + *lines;
+    ZAB_CHECK(problem.has_value());
+    return std::move(*problem);
 }
 
 }  // namespace zab

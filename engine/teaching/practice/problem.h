@@ -2,6 +2,7 @@
 // A problem is a lesson that is drawn at random: a situation, and one or two questions that the simulator marks.
 #pragma once
 
+#include "engine/teaching/explain/explanation.h"
 #include "engine/teaching/questions/wording.h"
 
 #include <optional>
@@ -31,6 +32,9 @@ inline constexpr int kSkills = static_cast<int>(Skill::Count_);
 std::string_view skillId(Skill skill);
 std::optional<Skill> skillNamed(std::string_view id);
 Phrase skillTitle(Skill skill);
+/// Returns the number of the skill's cases, such as a stale and a fresh read. Each misconception is always wrong in one
+/// of them. The stored progress knows a case by its index, so a new case comes last.
+int casesOf(Skill skill);
 
 /// Within one release, the same name gives the same problem.
 struct ProblemName {
@@ -38,12 +42,29 @@ struct ProblemName {
 
     Skill skill = Skill::Quorum;
     std::int64_t seed = 1;
-    /// The problem uses only what the first hour teaches, so it has no observers and no hexadecimal numbers.
-    bool isBasic = false;
     bool operator==(const ProblemName&) const = default;
 };
 
-/// Returns the text of the problem's .lab file.
-std::string problemText(const ProblemName& name, const Wording& wording);
+/// Consecutive seeds go through all cases in a shuffled order, so no case takes more than its share.
+int caseOf(const ProblemName& name);
+
+struct Problem {
+    /// What ZabLab knows about a question beyond its lines in the script.
+    struct Asked {
+        std::string text, answer;
+        std::size_t right = 0;
+        std::vector<std::string> rebuttals;  ///< For each wrong option, this says why it is wrong in this problem.
+        /// The explainer gives the reason when it is asked this question about this subject. Without one, the answer
+        /// is its own reason.
+        Subject subject;
+        std::optional<ClauseId> why;
+    };
+
+    ProblemName name;
+    std::string text;  ///< This is the problem's .lab file.
+    std::vector<Asked> questions;
+};
+
+Problem problemOf(const ProblemName& name, const Wording& wording);
 
 }  // namespace zab

@@ -52,7 +52,7 @@ std::optional<StartingState> ProblemWriter::setUp(const Situation& situation, st
     return *state;
 }
 
-void ProblemWriter::ask(const Draft& draft) {
+void ProblemWriter::ask(const Draft& draft, const Subject& subject, std::optional<ClauseId> why) {
     const QuizOption* right = quiz::answerThatHolds(draft.answers, m_run->lab(), m_asked->trace().size());
     m_hasFailed = m_hasFailed || m_run->failed() || !right || right->reason.empty();
     if (m_hasFailed) return;
@@ -62,14 +62,23 @@ void ProblemWriter::ask(const Draft& draft) {
     if (!draft.keepsOrder) shuffle(options);
     const auto quote = [this](const Phrase& phrase, std::size_t) { return script::quoted(m_wording(phrase)); };
     m_lines += quiz::questionLines(draft, options, *right, *m_run, quote) + '\n';
-    ++m_questions;
+    Problem::Asked asked{m_wording(draft.ask), m_wording(right->text), 0, {}, subject, why};
+    for (const QuizOption* option : options) {
+        ZAB_CHECK(option == right || !option->rebuttal.empty());
+        if (option == right) asked.right = asked.rebuttals.size();
+        asked.rebuttals.push_back(option == right ? std::string() : m_wording(option->rebuttal));
+    }
+    m_problem.questions.push_back(std::move(asked));
     goOnFrom(m_run->lab());
 }
 
-std::optional<std::string> ProblemWriter::finish() const {
-    if (m_hasFailed || m_questions == 0) return std::nullopt;
-    // The power buttons come with the last answer, so that a click on a card can only answer until then.
-    return std::string(m_lines).insert(m_lines.rfind("\nreveal ") + 1, "details power\n");
+std::optional<Problem> ProblemWriter::finish() const {
+    if (m_hasFailed || m_problem.questions.empty()) return std::nullopt;
+    Problem problem = m_problem;
+    const Phrase title = say::problemTitle(skillTitle(problem.name.skill), problem.name.seed);
+    problem.text = "title " + script::quoted(m_wording(title)) + '\n' + m_lines;
+    problem.text.insert(problem.text.rfind("\nreveal ") + 1, m_lateDetails + '\n');
+    return problem;
 }
 
 }  // namespace zab::practice

@@ -2,7 +2,8 @@
 // The tools for writing a problem. It plays each line as it is written, so that the run decides every answer.
 #pragma once
 
-#include "engine/teaching/questions/wording.h"
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/practice/problem.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 #include "engine/teaching/situation/starting_state.h"
 
@@ -20,19 +21,21 @@ using quiz::Servers;
 class ProblemWriter {
 public:
     /// The generator and the wording outlive the writer.
-    ProblemWriter(Prng& random, bool isBasic, const Wording& wording)
-        : m_random(random), m_isBasic(isBasic), m_wording(wording) {}
+    ProblemWriter(const ProblemName& name, Prng& random, const Wording& wording)
+        : m_problem{name, {}, {}}, m_random(random), m_wording(wording) {}
 
-    /// See ProblemName::isBasic.
-    bool isBasic() const { return m_isBasic; }
+    /// Returns the case that the problem has to be, as a value of the skill's own list.
+    template <class Case>
+    Case wanted() const {
+        return static_cast<Case>(caseOf(m_problem.name));
+    }
 
     /// Both ends are possible.
     int draw(int least, int most) { return least + static_cast<int>(m_random.below(most - least + 1)); }
     bool chance(int percent) { return draw(1, 100) <= percent; }
     template <class T>
     void shuffle(std::vector<T>& all) {
-        for (std::size_t n = all.size(); n > 1; --n)
-            std::swap(all[n - 1], all[static_cast<std::size_t>(draw(1, static_cast<int>(n)) - 1)]);
+        shuffleWith(m_random, all);
     }
     Servers serversInAnyOrder(int count);
 
@@ -43,22 +46,26 @@ public:
 
     /// Takes the actions between the next question and its answer. It is valid from setUp() to the next ask().
     quiz::DryRun& run() { return *m_run; }
-    /// Adds the question about what run() has played, with all of its options. The one that holds needs a reason.
-    void ask(const Draft& draft);
+    /// Adds the question about what run() has played, with all of its options. The one that holds needs a reason,
+    /// and each of the others a rebuttal. Problem::Asked explains `subject` and `why`.
+    void ask(const Draft& draft, const Subject& subject, std::optional<ClauseId> why);
 
     /// Returns nothing if a line has failed, or if the run has contradicted a reason.
-    std::optional<std::string> finish() const;
+    std::optional<Problem> finish() const;
+    /// The picture has this detail only from the last answer on, because it would give an answer away.
+    void holdBack(const char* detail) { m_lateDetails.append(" ").append(detail); }
 
 private:
     void goOnFrom(const Lab& lab);
 
+    Problem m_problem;
     Prng& m_random;
-    bool m_isBasic;
     const Wording& m_wording;
     std::unique_ptr<const Lab> m_asked;
     std::optional<quiz::DryRun> m_run;
     std::string m_lines;
-    int m_questions = 0;
+    /// Until the power buttons come, a click on a card can only answer.
+    std::string m_lateDetails = "details power";
     bool m_hasFailed = false;
 };
 

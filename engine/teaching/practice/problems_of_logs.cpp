@@ -21,6 +21,15 @@ Situation fiveInService(ServerId leader, Zxid last) {
 
 // --- zxid ------------------------------------------------------------------------------------------------------------
 
+/// Each of the first three values is the number of new leaders. Only the last case needs the second hour.
+enum class ZxidCase : std::uint8_t { SameLeader, NewLeader, TwoNewLeaders, Hexadecimal };
+
+/// The picture names the client's last request, so that write is a plain one and no part of the starting state.
+bool setUpWithWrite(ProblemWriter& writer, ServerId leader, Zxid last) {
+    return writer.setUp(fiveInService(leader, last.previous()), {"C1 create /a", "run until quiet", kLookOfLogs})
+        .has_value();
+}
+
 /// Returns the leader, after C1 has written through it.
 ServerId afterNextWrite(quiz::DryRun& run) {
     run.waitFor("C1 CONNECTED", quiz::DryRun::kPatience);
@@ -42,28 +51,33 @@ std::string printedZxid(std::int64_t high, std::int64_t low, int width, bool isH
 void hexadecimalZxid(ProblemWriter& writer) {
     constexpr int kCounterDigits = 8;
     const Zxid last = Zxid::make(writer.draw(2, 9), writer.draw(9, 30)), next = last.next();
-    if (!writer.setUp(fiveInService(ServerId{writer.draw(1, kFive)}, last), {kLookOfLogs})) return;
+    if (!setUpWithWrite(writer, ServerId{writer.draw(1, kFive)}, last)) return;
     const ServerId leader = afterNextWrite(writer.run());
-    const auto option = [leader](const std::string& printed, Phrase belief) {
-        return QuizOption{printed, lineOf(leader, "zxid", printed), std::move(belief)};
+    const auto option = [leader](const std::string& printed, Phrase belief, Phrase rebuttal) {
+        return QuizOption{printed, lineOf(leader, "zxid", printed), std::move(belief), {}, {}, std::move(rebuttal)};
     };
-    const std::string printed = printedZxid(next.epoch(), next.counter(), kCounterDigits, true);
-    QuizOption right = option(printed, {});
+    const std::string printed = printedZxid(next.epoch(), next.counter(), kCounterDigits, true),
+                      decimal = printedZxid(next.epoch(), next.counter(), kCounterDigits, false),
+                      unpadded = printedZxid(next.epoch(), next.counter(), 0, true),
+                      swapped = printedZxid(next.counter(), next.epoch(), kCounterDigits, true);
+    const std::string counter = printed.substr(printed.size() - kCounterDigits);
+    QuizOption right = option(printed, {}, {});
     right.reason = say::problemIsPrinted(next, printed, next.epoch(), next.counter());
     writer.ask(
         {say::problemAskPrinted,
          say::problemHintPrinted,
-         {right, option(printedZxid(next.epoch(), next.counter(), kCounterDigits, false), say::problemBeliefDecimal),
-          option(printedZxid(next.epoch(), next.counter(), 0, true), say::problemBeliefNoPadding),
-          option(printedZxid(next.counter(), next.epoch(), kCounterDigits, true), say::problemBeliefCounterFirst)}});
+         {right, option(decimal, say::problemBeliefDecimal, say::problemIsDecimal(decimal, next.counter(), counter)),
+          option(unpadded, say::problemBeliefNoPadding, say::problemIsUnpadded(unpadded, next.counter(), counter)),
+          option(swapped, say::problemBeliefCounterFirst,
+                 say::problemIsSwapped(swapped, next.counter(), next.epoch()))}},
+        {}, std::nullopt);
 }
 
 void zxidAfterCrash(ProblemWriter& writer) {
     const Servers servers = writer.serversInAnyOrder(kFive);
     const Zxid last = Zxid::make(writer.draw(2, 8), writer.draw(3, 8));
-    if (!writer.setUp(fiveInService(servers.front(), last), {kLookOfLogs})) return;
-    const int share = writer.draw(1, 100);
-    const int changes = (share > 27 ? 1 : 0) + (share > 70 ? 1 : 0);
+    if (!setUpWithWrite(writer, servers.front(), last)) return;
+    const int changes = writer.wanted<int>();
     quiz::DryRun& run = writer.run();
     if (changes == 0) run.act(lineOf("crash", servers.back()));
     for (int i = 0; i < changes; ++i) {
@@ -74,8 +88,12 @@ void zxidAfterCrash(ProblemWriter& writer) {
     run.act("run 3s");
     const ServerId leader = afterNextWrite(run);
 
-    const auto option = [leader](Zxid zxid, Phrase belief) {
-        return QuizOption{zxid, lineOf(leader, "zxid", zxid), std::move(belief)};
+    const Zxid right = changes == 0 ? last.next() : Zxid::make(last.epoch() + changes, 1);
+    const auto option = [leader, right](Zxid zxid, Phrase belief) {
+        Phrase rebuttal = say::problemCounterRestarts(zxid, zxid.epoch());
+        if (zxid.epoch() < right.epoch()) rebuttal = say::problemEpochIsOver(zxid, zxid.epoch(), right.epoch());
+        if (zxid.epoch() > right.epoch()) rebuttal = say::problemEpochIsAhead(zxid, zxid.epoch(), right.epoch());
+        return QuizOption{zxid, lineOf(leader, "zxid", zxid), std::move(belief), {}, {}, rebuttal};
     };
     const Zxid restarted = Zxid::make(last.epoch() + 1, 1), twice = Zxid::make(last.epoch() + 2, 1);
     std::vector options{
@@ -90,20 +108,42 @@ void zxidAfterCrash(ProblemWriter& writer) {
                 say::problemTwoEpochs(twice)};
     const auto index = static_cast<std::size_t>(changes);
     options[index].reason = reasons.at(index);
-    writer.ask({questions.at(index), say::problemHintZxid, options});
+    const Draft draft{questions.at(index), say::problemHintZxid, options};
+    if (changes == 0) writer.ask(draft, {}, ClauseId::WhyStillServing);
+    else writer.ask(draft, {.kind = Subject::Kind::Write, .zxid = Zxid::make(right.epoch(), 0)}, ClauseId::WhyZxid);
 }
 
 // --- Catching up -----------------------------------------------------------------------------------------------------
 
-/// The leader's log has writes of two epochs. A SNAP mostly goes to a server that lacks little, and a DIFF to one that
-/// lacks much, because students expect the opposite.
-std::vector<Zxid> logOfReturningServer(ProblemWriter& writer, Zxid older, Zxid newer) {
-    const int share = writer.draw(1, 100);
-    if (share <= 28) return {older, Zxid::make(newer.epoch(), newer.counter() + writer.draw(1, 2))};
-    if (share <= 62) return {Zxid::make(older.epoch(), older.counter() + writer.draw(1, 2))};
-    if (share <= 66) return {};
-    if (share <= 72) return {older};
-    return {Zxid::make(older.epoch(), writer.draw(1, static_cast<int>(older.counter() + newer.counter()) - 3))};
+enum class CatchUpCase : std::uint8_t { LacksFew, LacksMany, HasMore, HasMoreOfOldEpoch, LacksTooMany };
+
+/// The leader's log ends at `older` in one epoch, and at `newer` in the next.
+struct CatchUp {
+    Zxid older, newer;
+    std::vector<Zxid> returning = {};
+
+    std::int64_t lacks() const {
+        const Zxid had = returning.back();
+        return newer.counter() - had.counter() + (had.epoch() == older.epoch() ? older.counter() : 0);
+    }
+};
+
+/// The numbers stay well clear of the 500 writes that a leader keeps, so that nobody has to count exactly.
+CatchUp drawCatchUp(ProblemWriter& writer) {
+    using enum CatchUpCase;
+    const auto wanted = writer.wanted<CatchUpCase>();
+    const Epoch epoch = writer.draw(1, 6);
+    int written = writer.draw(1, 2);
+    if (wanted == LacksMany) written = 10 * writer.draw(10, 40);
+    if (wanted == LacksTooMany) written = 10 * writer.draw(60, 90);
+    const int shared = writer.draw(3, 4), more = writer.draw(1, 2);
+    CatchUp logs{Zxid::make(epoch, shared), Zxid::make(epoch + 1, written)};
+    logs.returning = {Zxid::make(epoch, wanted == HasMoreOfOldEpoch ? shared + more : shared - more)};
+    if (wanted == HasMore) logs.returning = {logs.older, Zxid::make(epoch + 1, written + more)};
+    // A long log is folded, so only a zxid of its last epoch can be compared with it.
+    if (wanted == LacksMany || wanted == LacksTooMany)
+        logs.returning = {logs.older, Zxid::make(epoch + 1, 5 + 10 * more)};
+    return logs;
 }
 
 }  // namespace
@@ -111,8 +151,9 @@ std::vector<Zxid> logOfReturningServer(ProblemWriter& writer, Zxid older, Zxid n
 void commit(ProblemWriter& writer) {
     const Servers fastestFirst = writer.serversInAnyOrder(kFive);
     const ServerId deciding = fastestFirst[kQuorumOfFive - 1];
-    // A student who counts the leader at once is wrong only if its disk is not among the first two.
-    const int leadersPlace = writer.chance(15) ? writer.draw(0, 1) : writer.draw(2, 4);
+    // The leader's own ACK comes before the deciding one, is that one, or comes too late.
+    const std::array places{writer.draw(0, 1), kQuorumOfFive - 1, writer.draw(3, 4)};
+    const int leadersPlace = places.at(writer.wanted<std::size_t>());
     const ServerId leader = fastestFirst[static_cast<std::size_t>(leadersPlace)];
     std::vector<int> times{100, 200, 300, 400, 500, 600, 700, 800, 900};
     writer.shuffle(times);
@@ -134,13 +175,17 @@ void commit(ProblemWriter& writer) {
         else option.holds += lineOf(" and", namesOf({slower, fastestFirst.end()}), "not fsynced", write);
         if (id == fastestFirst[1] && leadersPlace > 1) option.belief = say::problemBeliefLeaderAtOnce;
         if (id == deciding) option.reason = say::problemThirdAck(id, fastestFirst[0], fastestFirst[1]);
+        const auto place = static_cast<std::size_t>(slower - fastestFirst.begin() - 1),
+                   third = std::size_t{kQuorumOfFive - 1};
+        option.rebuttal =
+            (place < third ? say::problemAckIsEarly : say::problemAckIsLate)(id, times[place], deciding, times[third]);
         draft.answers.push_back(std::move(option));
     }
-    writer.ask(draft);
+    writer.ask(draft, {.kind = Subject::Kind::Write, .zxid = write}, ClauseId::WhyCommitted);
 }
 
 void nextZxid(ProblemWriter& writer) {
-    if (!writer.isBasic() && writer.chance(50)) hexadecimalZxid(writer);
+    if (writer.wanted<ZxidCase>() == ZxidCase::Hexadecimal) hexadecimalZxid(writer);
     else zxidAfterCrash(writer);
 }
 
@@ -149,7 +194,9 @@ void survival(ProblemWriter& writer) {
     const Servers servers = writer.serversInAnyOrder(kFive);
     const ServerId leader = servers[0], best = servers[1], other = servers[2];
     const Epoch epoch = writer.draw(2, 7);
-    const int last = writer.draw(6, 8), first = last - kOptions + 1, kept = writer.draw(first, last);
+    const int last = writer.draw(6, 8), first = last - kOptions + 1;
+    // What is kept is only what was committed, a part of the rest, or all of it.
+    const int kept = std::array{first, writer.draw(first + 1, last - 1), last}.at(writer.wanted<std::size_t>());
     Situation situation = fiveInService(leader, Zxid::make(epoch, last));
     for (const ServerId id : std::span(servers).subspan(2))
         rowOf(situation, id).log = {Zxid::make(epoch, kept - writer.draw(1, 2))};
@@ -175,43 +222,60 @@ void survival(ProblemWriter& writer) {
         if (counter == last) option.belief = say::quizBeliefAlwaysKept;
         if (counter == kept && script::leaderOf(run.world()) == best) option.reason = say::problemIsKept(zxid, best);
         option.because = lineOf("leader", best, "and", best, "logged", zxid);
+        option.rebuttal =
+            (counter < kept ? say::problemMoreIsKept : say::problemIsLost)(zxid, best, Zxid::make(epoch, kept));
         draft.answers.push_back(std::move(option));
     }
-    writer.ask(draft);
+    writer.ask(draft, {.kind = Subject::Kind::Write, .zxid = Zxid::make(epoch, kept)}, ClauseId::WhyCommitted);
 }
 
 void catchingUp(ProblemWriter& writer) {
-    const Servers servers = writer.serversInAnyOrder(kFive);
-    const Zxid older = Zxid::make(writer.draw(1, 6), writer.draw(3, 4));
-    const Zxid newer = Zxid::make(older.epoch() + 1, writer.draw(1, 2));
-    Situation situation{.servers = {kFive, {.log = {older, newer}, .state = Situation::State::Off}}};
-    const Servers running = sortedServers({servers.begin(), servers.begin() + kQuorumOfFive});
-    for (const ServerId id : std::span(servers).subspan(kQuorumOfFive))
-        rowOf(situation, id).log = logOfReturningServer(writer, older, newer);
-    // The second question would repeat the first.
-    if (rowOf(situation, servers[3]).log == rowOf(situation, servers[4]).log) return;
-    if (!writer.setUp(situation, {lineOf("start", namesOf(running)), "run until quiet", "run 1500ms", kLookOfLogs,
-                                  "details sync"}))
+    // Whether a leader also resends its log on disk depends on the sizes of files, which no picture shows.
+    constexpr const char* kNoDiffFromDisk = "set snapshotSizeFactor -1";
+    const CatchUp logs = drawCatchUp(writer);
+    const Servers servers = writer.serversInAnyOrder(writer.chance(50) ? 3 : kFive);
+    const ServerId back = servers.back();
+    Situation situation{.servers = {servers.size(), {.log = {logs.older, logs.newer}, .state = Situation::State::Off}}};
+    rowOf(situation, back).log = logs.returning;
+    const std::string start = lineOf("start", namesOf(sortedServers({servers.begin(), servers.end() - 1})));
+    if (!writer.setUp(situation,
+                      {kNoDiffFromDisk, start, "run until quiet", "run 1500ms", kLookOfLogs, "details sync"}))
         return;
-    for (int returning = 0; returning < kFive - kQuorumOfFive; ++returning) {
-        std::optional<Draft> draft = quiz::sync(writer.run());
-        if (!draft) return;
-        writer.run().act("run until quiet");
-        const ServerId back =
-            writer.run().newest([](const Event& e) { return e.kind == EventKind::SyncPlanned; })->peer.server();
-        const std::vector<Zxid>& log = rowOf(situation, back).log;
-        QuizOption &diff = draft->answers[0], &trunc = draft->answers[1], &snap = draft->answers[2];
-        if (log.empty()) snap.reason = say::problemSnapOfEmpty(back);
-        else if (log.back() > newer) trunc.reason = say::problemTruncates(back, log.back(), newer);
-        if (!log.empty() && log.back() > older && log.back() < newer) {
+    writer.run().act(lineOf("start", back));
+    writer.run().waitFor(lineOf(back, "FOLLOWING"), quiz::DryRun::kPatience);
+    writer.run().act("run until quiet");
+
+    const Zxid had = logs.returning.back();
+    QuizOption diff{say::quizByDiff, lineOf("sync", back, "DIFF"), say::quizBeliefAlwaysDiff},
+        trunc{say::quizByTrunc, lineOf("sync", back, "TRUNC"), say::quizBeliefAlwaysTrunc},
+        snap{say::quizBySnap, lineOf("sync", back, "SNAP"), say::quizBeliefAlwaysSnap};
+    diff.rebuttal = say::problemDiffOnlyAdds(back, had);
+    trunc.rebuttal = say::problemNothingToCut(back, had);
+    switch (writer.wanted<CatchUpCase>()) {
+        case CatchUpCase::LacksFew:
+        case CatchUpCase::LacksMany:
+            diff.reason = say::problemGetsDiff(back, had, logs.newer);
+            snap.belief = say::problemBeliefBehindIsSnap;
+            snap.rebuttal = say::problemLacksFew(back, logs.lacks());
+            break;
+        case CatchUpCase::HasMore:
+            trunc.reason = say::problemTruncates(back, had, logs.newer);
+            snap.rebuttal = say::problemCutIsEnough(back, had, logs.newer);
+            break;
+        case CatchUpCase::HasMoreOfOldEpoch:
+            snap.reason = say::problemSnapAcrossEpochs(back, had);
             diff.belief = say::problemBeliefSnapIsFar;
             trunc.belief = say::problemBeliefAlwaysTrunc;
-        }
-        if (!log.empty() && log.back() <= older) snap.belief = say::problemBeliefBehindIsSnap;
-        draft->hint = say::problemHintCatchingUp;
-        draft->keepsOrder = true;
-        writer.ask(*draft);
+            trunc.rebuttal = say::problemCutCrossesEpochs(back, had, logs.newer.epoch());
+            break;
+        case CatchUpCase::LacksTooMany:
+            snap.reason = say::problemSnapOfFar(back, had, logs.newer);
+            diff.rebuttal = say::problemLacksTooMany(back, logs.lacks());
+            break;
     }
+    const Phrase question = say::problemAskCatchingUp(back, script::leaderOf(writer.run().world()));
+    writer.ask({question, say::problemHintCatchingUp, {diff, trunc, snap}, true}, {Subject::Kind::Server, back},
+               ClauseId::WhySynced);
 }
 
 }  // namespace zab::practice

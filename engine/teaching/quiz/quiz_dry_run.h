@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/shuffle.h"
 #include "engine/simulator/lab/lab.h"
 
 #include <functional>
@@ -22,6 +23,7 @@ struct QuizOption {
     /// This is set only if the dry run confirmed it. If the right option has no reason, no question is asked.
     Phrase reason{};
     std::string because{};  ///< If this is empty, `holds` is used.
+    Phrase rebuttal{};      ///< A problem tells this to the student who has chosen the option, if it is wrong.
 };
 
 struct Draft {
@@ -54,7 +56,7 @@ public:
     std::size_t draw(std::size_t n) { return static_cast<std::size_t>(m_random.below(static_cast<std::int64_t>(n))); }
     template <class T>
     void shuffle(std::vector<T>& all) {
-        for (std::size_t n = all.size(); n > 1; --n) std::swap(all[n - 1], all[draw(n)]);
+        shuffleWith(m_random, all);
     }
 
     /// A command, or a `run` for some time.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/course/poll.h"
 
+#include "engine/core/base/find.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 
@@ -24,6 +25,10 @@ void Poll::setClaim(const std::optional<Claim>& claim) {
     if (!claim && !m_claim) return;
     m_claim = claim;
     follow(claim ? claim->asking : m_feed.progress().asking);
+}
+
+const Problem::Asked* Poll::ofProblem() const {
+    return m_problem && question() ? findBy(m_problem->questions, question()->text, &Problem::Asked::text) : nullptr;
 }
 
 void Poll::follow(const std::optional<Asking>& asking) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/runtime/host/batch.h"
+#include "engine/teaching/practice/problem.h"
 
 #include <QObject>
 
@@ -33,6 +34,12 @@ public:
     bool isOfClaim() const { return m_claim.has_value(); }
     /// The option is not the right one, but it can be defended.
     bool isAlsoAccepted(std::size_t option) const { return m_claim && m_claim->alsoAccepted == option; }
+
+    /// Says which problem the document is, if any.
+    void setProblem(std::optional<Problem> problem) { m_problem = std::move(problem); }
+    const Problem* problem() const { return m_problem ? &*m_problem : nullptr; }
+    /// Returns what the problem knows about the current question, or nullptr if that is none of its own.
+    const Problem::Asked* ofProblem() const;
 
     /// Returns the current question, from its `ask` to its reveal. Otherwise it is nullptr, and the functions below
     /// mean nothing.
@@ -76,6 +83,7 @@ private:
     const TraceFeed& m_feed;
     std::optional<Asking> m_asking;
     std::optional<Claim> m_claim;
+    std::optional<Problem> m_problem;
     std::map<std::weak_ptr<const Question>, Tally, std::owner_less<>> m_tallies;
     Tally m_none;
     Tally* m_tally = &m_none;

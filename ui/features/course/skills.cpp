@@ -3,11 +3,16 @@
 
 #include "engine/core/base/check.h"
 #include "engine/core/base/kind_table.h"
+#include "engine/core/base/shuffle.h"
 #include "ui/features/course/study_record.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/text_ids.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
+#include <bit>
+#include <numeric>
 
 namespace zab {
 namespace {
@@ -41,22 +46,36 @@ QString shortNameOf(const QString& path) {
     return TextIds::idOfScript(path).section(u'/', -1).remove(QStringLiteral("story-"));
 }
 
-/// A student who has not begun a path may know ZooKeeper from elsewhere, and gets all skills.
-std::vector<Exercise> exercisesMet() {
-    std::vector<Exercise> met;
-    for (const Plan& path : coursePaths()) {
-        const std::vector<const CourseLesson*> stops = path.stops();
-        const std::size_t done = StudyRecord::place(path).value_or(StudyRecord::Place()).stop;
-        for (const CourseLesson* stop : std::span(stops).first(done)) {
-            const std::optional<Exercise> exercise = exerciseOf(*stop);
-            if (!exercise) continue;
-            std::erase(met, Exercise{exercise->skill, true});
-            if (std::ranges::count(met, *exercise) == 0) met.push_back(*exercise);
-        }
+int casesIn(const Exercise& exercise) { return casesOf(exercise.skill) - (exercise.isBasic ? 1 : 0); }
+
+unsigned bitsOfCases(int cases) { return (1U << cases) - 1; }
+
+bool hasBegunPath() { return StudyRecord::place(firstHour()) || StudyRecord::place(secondHour()); }
+
+/// Somebody who always picks the same place, or always the same word, would get all of these problems right.
+bool haveOneAnswer(const std::vector<ProblemName>& names) {
+    std::set<std::size_t> places;
+    std::set<std::string> words;
+    for (const ProblemName& name : names) {
+        const Problem problem = problemOf(name, english);
+        places.insert(problem.questions.front().right);
+        words.insert(problem.questions.front().answer);
+        if (places.size() > 1 && words.size() > 1) return false;
     }
-    if (met.empty())
-        for (const Skill skill : allSkills()) met.push_back({skill});
-    return met;
+    return true;
+}
+
+/// Of the cases that are not yet in the row, this is one that has come up least lately.
+int nextCase(const AnswerHistory& history, int cases, Prng& random) {
+    const unsigned inARow = history.standing(StudyRecord::today()).casesInARow;
+    std::map<unsigned, int> lately;
+    std::set<qint64> problems;
+    for (auto one = history.all().rbegin(); one != history.all().rend() && std::ssize(problems) < 2L * cases; ++one)
+        if (one->cases != 0 && problems.insert(one->seed).second) ++lately[one->cases];
+    std::vector<int> all(static_cast<std::size_t>(cases));
+    std::iota(all.begin(), all.end(), 0);
+    shuffleWith(random, all);
+    return std::ranges::min(all, {}, [&](int one) { return std::pair((inARow & 1U << one) != 0, lately[1U << one]); });
 }
 
 }  // namespace
@@ -94,25 +113,105 @@ std::vector<Exercise> exercisesAfter(const Plan& path, std::size_t stop) {
         const std::optional<Exercise> one = exerciseOf(*stops.at(stop - back));
         const bool isDue = back % 2 == 0 || stop + 1 == stops.size();
         if (!one || !isDue || std::ranges::count(exercises, one->skill, &Exercise::skill) > 0) continue;
-        if (back == 0 || StudyRecord::levelOf(one->skill).isMissed()) exercises.push_back(*one);
+        if (back == 0 || levelOf(one->skill).isMissed()) exercises.push_back(*one);
     }
     return exercises;
 }
 
-Exercise weakestExercise(const std::vector<Skill>& recent) {
-    const auto lastTwo = std::span(recent).last(std::min<std::size_t>(2, recent.size()));
-    const auto order = [&](const Exercise& one) {
-        const StudyRecord::SkillLevel level = StudyRecord::levelOf(one.skill);
-        const int strength = level.isMissed() ? -1 : std::min(level.streak, StudyRecord::kStreakToSolve);
-        return std::tuple(std::ranges::count(lastTwo, one.skill), strength, std::ranges::count(recent, one.skill),
-                          level.answerNumber);
-    };
-    return std::ranges::min(exercisesMet(), {}, order);
+std::optional<Exercise> taughtExercise(Skill skill) {
+    if (!hasBegunPath()) return Exercise{skill};
+    std::optional<Exercise> taught;
+    for (const Plan& path : coursePaths()) {
+        const std::size_t passed = StudyRecord::place(path).value_or(StudyRecord::Place()).stop;
+        for (std::size_t index = 0; const CourseLesson* stop : path.stops()) {
+            const std::optional<Exercise> exercise = exerciseOf(*stop);
+            const bool isPassed = index++ < passed;
+            if (exercise && exercise->skill == skill && (isPassed || StudyRecord::isFinished(*stop))) taught = exercise;
+        }
+    }
+    return taught;
 }
 
-Script problemScript(const ProblemName& name) {
-    const std::string file = "problem-" + std::string(skillId(name.skill)) + '-' + std::to_string(name.seed) + ".lab";
-    return std::get<Script>(parseScript(problemText(name, inPresentLanguage), file));
+const CourseLesson& lessonFor(const ProblemName& name) {
+    std::vector<const CourseLesson*> stops = firstHour().stops();
+    std::ranges::copy(secondHour().stops(), std::back_inserter(stops));
+    const auto found = std::ranges::find_if(stops, [&name](const CourseLesson* stop) {
+        const std::optional<Exercise> exercise = exerciseOf(*stop);
+        return exercise && exercise->skill == name.skill && caseOf(name) < casesIn(*exercise);
+    });
+    ZAB_CHECK(found != stops.end());
+    return **found;
+}
+
+SkillLevel levelOf(Skill skill) {
+    const std::optional<Exercise> taught = taughtExercise(skill);
+    const int cases = casesIn(taught.value_or(Exercise{skill}));
+    const AnswerHistory history = StudyRecord::historyOf(skill);
+    const Standing standing = history.standing(StudyRecord::today(), bitsOfCases(cases));
+    const bool isBegun = !history.all().empty();
+    return {cases, std::popcount(standing.casesInARow & bitsOfCases(cases)), standing.misses, isBegun,
+            taught && (isBegun ? standing.isDue : hasBegunPath())};
+}
+
+QString dotsText(int filled, int all) { return QString(filled, u'●') + QString(all - filled, u'○'); }
+
+QString levelText(Skill skill) {
+    const SkillLevel level = levelOf(skill);
+    if (level.isMastered()) return QCoreApplication::translate("Skills", "%1: mastered ✓").arg(skillName(skill));
+    return skillName(skill) + u' ' + dotsText(level.casesInARow, level.cases);
+}
+
+std::vector<Exercise> dueExercises() {
+    std::vector<Exercise> due;
+    for (const Skill skill : allSkills())
+        if (const std::optional<Exercise> taught = taughtExercise(skill); taught && levelOf(skill).isDue)
+            due.push_back(*taught);
+    return due;
+}
+
+// A skill first gets as many problems as it lacks cases, and one if it is due.
+std::vector<Exercise> roundOfExercises(Prng& random) {
+    std::vector<std::pair<Exercise, SkillLevel>> taught;
+    for (const Skill skill : allSkills())
+        if (const std::optional<Exercise> exercise = taughtExercise(skill))
+            taught.emplace_back(*exercise, levelOf(skill));
+    shuffleWith(random, taught);
+    std::vector<Exercise> round;
+    const auto strength = [&round](const std::pair<Exercise, SkillLevel>& one) {
+        const auto& [exercise, level] = one;
+        const auto times = std::ranges::count(round, exercise);
+        const int needed = std::max(level.cases - level.casesInARow, level.isDue ? 1 : 0);
+        return std::tuple(times >= needed, times, !level.isMissed(), level.casesInARow);
+    };
+    while (!taught.empty() && round.size() < kLongestRound)
+        round.push_back(std::ranges::min(taught, {}, strength).first);
+    shuffleWith(random, round);
+    return round;
+}
+
+ProblemName nextProblem(const Exercise& exercise, Prng& random) {
+    constexpr int kLargestSeed = 999'999, kMostRefusals = 12;
+    const AnswerHistory history = StudyRecord::historyOf(exercise.skill);
+    const int wanted = nextCase(history, casesIn(exercise), random);
+    std::vector<ProblemName> row;
+    for (const GivenAnswer& one : history.all()) {
+        if (!one.isRight) row.clear();
+        else if (one.cases != 0 && one.seed != 0) row.push_back({exercise.skill, one.seed});
+    }
+    const bool completesRow = std::ssize(row) + 1 == casesIn(exercise);
+    row.push_back({exercise.skill});
+    for (int refusals = 0;;) {
+        row.back().seed = 1 + random.below(kLargestSeed);
+        if (caseOf(row.back()) != wanted || std::ranges::count(history.all(), row.back().seed, &GivenAnswer::seed) > 0)
+            continue;
+        if (!completesRow || !haveOneAnswer(row) || ++refusals == kMostRefusals) return row.back();
+    }
+}
+
+Script scriptOfProblem(const Problem& problem) {
+    const auto [skill, seed] = problem.name;
+    const std::string file = "problem-" + std::string(skillId(skill)) + '-' + std::to_string(seed) + ".lab";
+    return std::get<Script>(parseScript(problem.text, file));
 }
 
 }  // namespace zab

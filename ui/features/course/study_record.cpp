@@ -9,9 +9,12 @@
 #include <QSettings>
 
 #include <array>
+#include <bit>
 
 namespace zab {
 namespace {
+
+constexpr qint64 kSecondsOfDay = 86400;
 
 QString studyKey(const QString& name) { return QStringLiteral("answers/") + name; }
 
@@ -44,23 +47,22 @@ QString studyKeyOf(const CourseChallenge& challenge, const char* field) {
     return studyKey(TextIds::idOfScript(challenge.path), field);
 }
 
-QString studyKeyOf(Skill skill, const char* field) {
-    return studyKey(QStringLiteral("skills/") + QString::fromUtf8(skillId(skill).data()), field);
-}
+QString idOfSkill(Skill skill) { return QStringLiteral("skills/") + QString::fromUtf8(skillId(skill).data()); }
 
 using StoredTruth = std::pair<Truth, const char*>;
 constexpr std::array kStoredTruths{StoredTruth{Truth::Right, "right"}, StoredTruth{Truth::HalfRight, "half-right"},
                                    StoredTruth{Truth::Wrong, "wrong"}};
 
 /// Each revision of a claim has its own answer, such as guide/leader-newest-2.
-QString studyKeyOf(const GuideEntry& claim, int revision) {
+QString idOfClaim(const GuideEntry& claim, int revision) {
     const QString suffix = revision > 1 ? QStringLiteral("-%1").arg(revision) : QString();
-    return studyKey(QStringLiteral("guide/") + QLatin1String(claim.id) + suffix, "said");
+    return QStringLiteral("guide/") + QLatin1String(claim.id) + suffix;
 }
 
 int revisionOf(const GuideEntry& claim) { return claim.grade.value_or(ClaimGrade()).revision; }
 
 bool isRecordingProgress = true;
+QDate dayOfTest;
 
 /// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
 class StudySettings : public QSettings {
@@ -116,24 +118,56 @@ std::optional<StudyRecord::Place> placeFromText(const Plan& path, const QString&
 constexpr int kProgressFileFormat = 1;
 constexpr const char* kProgressFileMark = "zablabProgress";
 
-/// `fields` are those of one question, challenge, lesson or claim in a file.
-bool isBetterThanStored(const QJsonObject& fields, const QString& id, const QSettings& settings) {
-    const auto theirs = [&fields](const char* field) { return fields[QLatin1String(field)].toString(); };
-    const auto own = [&](const char* field) { return settings.value(studyKey(id, field)).toString(); };
-    if (fields.contains(u"moves"))
-        return own("moves").toInt() <= 0 ||
-               (theirs("moves").toInt() > 0 && theirs("moves").toInt() < own("moves").toInt());
+constexpr std::array kStudyFields{"right", "number", "day",   "finished", "moves",
+                                  "code",  "said",   "place", "streak",   "history"};
+/// Version 1.3 took a skill for mastered after so many right problems in a row, of any case.
+constexpr int kStreakOfMastery = 3;
+
+/// These are the fields of one question, challenge, lesson, claim, path or skill.
+using StudyFields = QMap<QString, QString>;
+
+template <class Read>
+StudyFields studyFields(Read read) {
+    StudyFields fields;
+    for (const char* name : kStudyFields)
+        if (const QString value = read(name); !value.isEmpty()) fields.insert(QLatin1String(name), value);
+    return fields;
+}
+
+StudyFields storedFields(const QString& id) {
+    const StudySettings settings;
+    return studyFields([&](const char* name) { return settings.value(studyKey(id, name)).toString(); });
+}
+
+/// Version 1.3 kept only the last answer, and a skill's streak. Those become the first answer of the history.
+AnswerHistory historyIn(const StudyFields& fields) {
+    AnswerHistory history(fields.value(QStringLiteral("history")));
+    if (!history.all().empty() || !fields.contains(QStringLiteral("day"))) return history;
+    constexpr unsigned kAllCases = 0xff;
+    const QDate day = std::max(QDate::fromString(fields[QStringLiteral("day")], Qt::ISODate), QDate(1970, 1, 2));
+    const int streak = std::clamp(fields[QStringLiteral("streak")].toInt(), 0, kStreakOfMastery);
+    history.add({.stamp = QDate(1970, 1, 1).daysTo(day) * kSecondsOfDay + fields[QStringLiteral("number")].toInt(),
+                 .day = day.toJulianDay(),
+                 .isRight = streak > 0 || fields[QStringLiteral("right")] == u"true",
+                 .cases = streak == kStreakOfMastery ? kAllCases : (1U << streak) - 1});
+    return history;
+}
+
+/// The entry with the higher rank wins a merge. The last part settles every tie, so the order of merging is of no
+/// account.
+auto rankInMerge(const QString& id, StudyFields fields) {
+    const qint64 moves = fields.value(QStringLiteral("moves")).toInt();
+    std::optional<StudyRecord::Place> place;
     for (const Plan& path : coursePaths())
-        if (id == QLatin1String(path.pathId))
-            return placeFromText(path, theirs("place")) > placeFromText(path, own("place"));
-    // Answers are numbered in the order in which they were given, so the number decides within a day.
-    if (fields.contains(u"day"))
-        return std::pair(theirs("day"), theirs("number").toInt()) > std::pair(own("day"), own("number").toInt());
-    return own("said").isEmpty();
+        if (id == QLatin1String(path.pathId)) place = placeFromText(path, fields.value(QStringLiteral("place")));
+    const AnswerHistory history = historyIn(fields);
+    const GivenAnswer last = history.all().empty() ? GivenAnswer() : *history.all().rbegin();
+    fields.remove(QStringLiteral("history"));
+    return std::tuple(moves > 0, -moves, place, last, fields.values().join(u'\n').toStdString());
 }
 
 std::optional<Truth> storedJudgment(const GuideEntry& claim, int revision) {
-    const QString stored = StudySettings().value(studyKeyOf(claim, revision)).toString();
+    const QString stored = StudySettings().value(studyKey(idOfClaim(claim, revision), "said")).toString();
     for (const auto& [truth, word] : kStoredTruths)
         if (stored == QLatin1String(word)) return truth;
     return std::nullopt;
@@ -141,16 +175,40 @@ std::optional<Truth> storedJudgment(const GuideEntry& claim, int revision) {
 
 int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
 
-}  // namespace
-
-void StudyRecord::note(const std::string& question, bool right, QDate today) {
-    StudySettings settings;
+/// Adds the answer to the entry's history. The fields `number` and `day` are those that older releases read.
+AnswerHistory addAnswer(StudySettings& settings, const QString& id, GivenAnswer answer) {
+    AnswerHistory history = historyIn(storedFields(id));
+    answer.stamp = QDateTime(StudyRecord::today(), QTime::currentTime()).toSecsSinceEpoch();
+    answer.day = StudyRecord::today().toJulianDay();
+    history.add(answer);
     const int number = answersSoFar(settings) + 1;
     settings.store(studyKey(QStringLiteral("count")), number);
+    settings.store(studyKey(id, "number"), number);
+    settings.store(studyKey(id, "day"), StudyRecord::today().toString(Qt::ISODate));
+    settings.store(studyKey(id, "history"), history.text());
+    return history;
+}
+
+std::vector<StudyRecord::Item> questionsWhere(bool (*isIt)(const std::string&)) {
+    std::vector<StudyRecord::Item> items;
+    for (const CourseLesson* lesson : storiesAndLessons())
+        for (const CourseLesson::Asked& question : lesson->questions)
+            if (isIt(question.text)) items.push_back({lesson, &question});
+    return items;
+}
+
+}  // namespace
+
+QDate StudyRecord::today() { return dayOfTest.isValid() ? dayOfTest : QDate::currentDate(); }
+
+void StudyRecord::setToday(QDate day) { dayOfTest = day; }
+
+void StudyRecord::note(const std::string& question, bool right, bool isRetry) {
+    StudySettings settings;
+    if (!isRetry && settings.value(studyKeyOf(question, "day")) == today().toString(Qt::ISODate)) return;
     for (const QString& id : idsOfQuestion(question)) {
-        settings.setValue(studyKey(id, "right"), right);
-        settings.setValue(studyKey(id, "number"), number);
-        settings.setValue(studyKey(id, "day"), today.toString(Qt::ISODate));
+        addAnswer(settings, id, {.isRight = right});
+        settings.store(studyKey(id, "right"), right);
     }
 }
 
@@ -165,44 +223,42 @@ int StudyRecord::count(const CourseLesson& lesson, Result result) {
         lesson.questions, [result](const CourseLesson::Asked& q) { return resultOf(q.text) == result; }));
 }
 
-std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
-    const StudySettings settings;
-    const auto isDue = [&](const std::string& question) {
-        return answersSoFar(settings) - settings.value(studyKeyOf(question, "number")).toInt() >= kAnswersBetween ||
-               QDate::fromString(settings.value(studyKeyOf(question, "day")).toString(), Qt::ISODate) < dueBy;
-    };
-    std::vector<Item> items;
-    for (const CourseLesson* lesson : storiesAndLessons())
-        for (const CourseLesson::Asked& question : lesson->questions)
-            if (resultOf(question.text) == Result::Wrong && (!dueBy.isValid() || isDue(question.text)))
-                items.push_back({lesson, &question});
-    return items;
+std::vector<StudyRecord::Item> StudyRecord::wrong() {
+    return questionsWhere([](const std::string& question) { return resultOf(question) == Result::Wrong; });
 }
 
-std::vector<StudyRecord::Item> StudyRecord::wrongOn(const Plan& path) {
-    std::vector<Item> items;
-    for (const CourseLesson* lesson : path.stops())
-        for (const CourseLesson::Asked& question : lesson->questions)
-            if (resultOf(question.text) == Result::Wrong) items.push_back({lesson, &question});
-    return items;
+std::vector<StudyRecord::Item> StudyRecord::due() {
+    return questionsWhere([](const std::string& question) {
+        return historyIn(storedFields(idsOfQuestion(question).constFirst())).standing(today()).isDue;
+    });
 }
 
-void StudyRecord::noteProblem(Skill skill, bool right, QDate today) {
-    const int streak = right ? levelOf(skill).streak + 1 : 0;
+// A miss counts at once, so that skipping the rest of the problem does not hide it.
+void StudyRecord::noteProblem(const Problem& problem, int question, bool right) {
+    const auto [skill, seed] = problem.name;
+    const AnswerHistory before = historyOf(skill);
+    std::size_t rightAnswers = right ? 1 : 0;
+    for (const GivenAnswer& one : before.all()) {
+        if (one.seed == seed && one.question == question) return;
+        if (one.seed == seed && one.isRight) ++rightAnswers;
+    }
+    const unsigned cases = !right || rightAnswers == problem.questions.size() ? 1U << caseOf(problem.name) : 0;
     StudySettings settings;
-    const int number = answersSoFar(settings) + 1;
-    settings.store(studyKey(QStringLiteral("count")), number);
-    settings.store(studyKeyOf(skill, "streak"), streak);
-    settings.store(studyKeyOf(skill, "number"), number);
-    settings.store(studyKeyOf(skill, "day"), today.toString(Qt::ISODate));
+    const AnswerHistory history =
+        addAnswer(settings, idOfSkill(skill), {.isRight = right, .cases = cases, .seed = seed, .question = question});
+    const int inARow = std::popcount(history.standing(today()).casesInARow);
+    settings.store(studyKey(idOfSkill(skill), "streak"),
+                   inARow >= casesOf(skill) ? kStreakOfMastery : std::min(inARow, kStreakOfMastery - 1));
 }
 
-StudyRecord::SkillLevel StudyRecord::levelOf(Skill skill) {
-    constexpr int kLongestStreak = 1'000'000;
-    const StudySettings settings;
-    return {std::clamp(settings.value(studyKeyOf(skill, "streak")).toInt(), 0, kLongestStreak),
-            settings.value(studyKeyOf(skill, "number")).toInt()};
+bool StudyRecord::isSolved(const ProblemName& name) {
+    const auto solves = [&name](const GivenAnswer& one) {
+        return one.seed == name.seed && one.isRight && one.cases != 0;
+    };
+    return std::ranges::any_of(historyOf(name.skill).all(), solves);
 }
+
+AnswerHistory StudyRecord::historyOf(Skill skill) { return historyIn(storedFields(idOfSkill(skill))); }
 
 void StudyRecord::noteFinished(const CourseLesson& lesson) { StudySettings().store(finishedKeyOf(lesson), true); }
 
@@ -251,7 +307,16 @@ int StudyRecord::challengesWon() {
 
 void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess) {
     const char* word = std::ranges::find(kStoredTruths, guess, &StoredTruth::first)->second;
-    StudySettings().store(studyKeyOf(claim, revisionOf(claim)), QLatin1String(word));
+    const QString id = idOfClaim(claim, revisionOf(claim));
+    StudySettings settings;
+    settings.store(studyKey(id, "said"), QLatin1String(word));
+    addAnswer(settings, id, {.isRight = resultOf(claim) == Result::Right});
+}
+
+// Version 1.3 stored no day with a claim.
+bool StudyRecord::isDue(const GuideEntry& claim) {
+    const AnswerHistory history = historyIn(storedFields(idOfClaim(claim, revisionOf(claim))));
+    return history.all().empty() ? resultOf(claim) == Result::Wrong : history.standing(today()).isDue;
 }
 
 std::optional<Truth> StudyRecord::judgmentOf(const GuideEntry& claim) {
@@ -305,12 +370,18 @@ QString StudyRecord::addFile(const QByteArray& json) {
     const QJsonObject entries = file[u"entries"].toObject();
     int answers = answersSoFar(settings);
     for (const QString& id : entries.keys()) {
-        const QJsonObject fields = entries[id].toObject();
-        if (id.isEmpty() || !isBetterThanStored(fields, id, settings)) continue;
-        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said", "place", "streak"})
-            if (const QJsonValue value = fields[QLatin1String(field)]; value.isString())
-                settings.store(studyKey(id, field), value.toString());
-        answers = std::max(answers, std::min(fields[u"number"].toString().toInt(), 1'000'000));
+        if (id.isEmpty()) continue;
+        const StudyFields own = storedFields(id), theirs = studyFields([&](const char* name) {
+                                                      return entries[id][QLatin1String(name)].toString();
+                                                  });
+        const bool areTheirsBetter = rankInMerge(id, theirs) > rankInMerge(id, own);
+        StudyFields merged = areTheirsBetter ? own : theirs;
+        merged.insert(areTheirsBetter ? theirs : own);
+        AnswerHistory history = historyIn(own);
+        history.merge(historyIn(theirs));
+        if (merged.contains(QStringLiteral("history"))) merged[QStringLiteral("history")] = history.text();
+        for (const auto& [name, value] : merged.asKeyValueRange()) settings.store(studyKey(id + u'/' + name), value);
+        answers = std::max(answers, std::min(theirs[QStringLiteral("number")].toInt(), 1'000'000));
     }
     settings.store(studyKey(QStringLiteral("count")), answers);
     return {};

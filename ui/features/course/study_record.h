@@ -3,11 +3,11 @@
 #pragma once
 
 #include "engine/teaching/practice/problem.h"
+#include "ui/features/course/answer_history.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/features/course/guide.h"
 
-#include <QDate>
 #include <QObject>
 
 namespace zab {
@@ -39,28 +39,20 @@ public:
         int caption = 1;       ///< among the stop's captions, from 1
         auto operator<=>(const Place&) const = default;
     };
-    struct SkillLevel {
-        int streak = 0;        ///< The last so many problems were right at the first try.
-        int answerNumber = 0;  ///< This is the place of the last problem among all answers, or 0 before the first.
 
-        bool isMissed() const { return answerNumber > 0 && streak == 0; }
-        bool isSolved() const { return streak >= kStreakToSolve; }
-    };
-    static constexpr int kStreakToSolve = 3;
-    /// A wrongly answered question is asked again after this many other answers, or on another day.
-    static constexpr int kAnswersBetween = 3;
-
-    /// Records an answer, where only the first choice counts. A shipped question is stored by its id, whatever its
-    /// wording, and any other question by its text.
-    static void note(const std::string& question, bool right, QDate today);
+    /// Records an answer, where only the first choice of a day counts, unless the student has asked to retry the
+    /// question. A shipped question is stored by its id, whatever its wording, and any other question by its text.
+    static void note(const std::string& question, bool right, bool isRetry = false);
     static Result resultOf(const std::string& question);
     static int count(const CourseLesson& lesson, Result result);
-    /// What was answered wrongly, in the order of the course; with a date only what is due by then.
-    static std::vector<Item> wrong(QDate dueBy = {});
-    /// What was answered wrongly at the stops of the path, in their order.
-    static std::vector<Item> wrongOn(const Plan& path);
-    static void noteProblem(Skill skill, bool right, QDate today);
-    static SkillLevel levelOf(Skill skill);
+    /// These two return the questions in the order of the course.
+    static std::vector<Item> wrong();
+    static std::vector<Item> due();
+    /// Records the answer to the problem's question with that index, unless the question has one already.
+    static void noteProblem(const Problem& problem, int question, bool right);
+    /// All of the problem's questions were answered right.
+    static bool isSolved(const ProblemName& name);
+    static AnswerHistory historyOf(Skill skill);
     static void noteFinished(const CourseLesson& lesson);
     /// It was played to its end, or all of its questions were answered.
     static bool isFinished(const CourseLesson& lesson);
@@ -84,12 +76,17 @@ public:
     static std::optional<Truth> earlierJudgmentOf(const GuideEntry& claim);
     static Result resultOf(const GuideEntry& claim);
     static int countClaims(Result result);
+    static bool isDue(const GuideEntry& claim);
 
     /// The record as a .zabprogress file.
     static QByteArray toFile();
-    /// Merges a file into the record, keeping the newer answer, the shorter win and the further place. Returns an empty
+    /// Merges a file into the record, keeping all answers, the shorter win and the further place. Returns an empty
     /// string, or why nothing was added.
     static QString addFile(const QByteArray& json);
+
+    static QDate today();
+    /// Replaces the system's date, so that a test can go through the weeks. An invalid date brings it back.
+    static void setToday(QDate day);
 
     static bool isEmpty();
     static void erase();

@@ -363,7 +363,8 @@ void GuidePage::openNextClaim(const GuideEntry* after) {
 void GuidePage::retryMissedClaims() {
     m_retried.clear();
     for (const GuideEntry& entry : guideEntries())
-        if (StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong) m_retried.push_back(&entry);
+        if (StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong || StudyRecord::isDue(entry))
+            m_retried.push_back(&entry);
     open(m_retried.empty() ? nullptr : m_retried.front());
 }
 

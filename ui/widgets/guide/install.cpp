@@ -21,8 +21,9 @@ void installGuide(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "Corrections…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "What to change in the study note, to copy or to save as a PDF")},
         [page] { page->showCorrections(); });
-    shell.actions.add({.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims")},
-                      [page] { page->retryMissedClaims(); });
+    shell.actions.add(
+        {.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims"), .menu = {"problems", 2}},
+        [page] { page->retryMissedClaims(); });
 }
 
 }  // namespace zab

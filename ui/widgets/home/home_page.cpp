@@ -7,8 +7,8 @@
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
 #include "ui/widgets/home/live_picture.h"
+#include "ui/widgets/home/next_step.h"
 #include "ui/widgets/questions/lesson_menus.h"
-#include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
@@ -32,10 +32,19 @@ bool isSandbox(const BranchInfo& branch) {
     return branch.script && branch.script->title == kSandboxTitle && !branch.tells;
 }
 
-QString solvedText(const std::vector<Skill>& skills) {
-    const auto solved = std::ranges::count_if(skills, [](Skill one) { return StudyRecord::levelOf(one).isSolved(); });
-    const QString text = HomePage::tr("Skills mastered (3 in a row): %1 of %2").arg(solved).arg(skills.size());
-    return solved == std::ssize(skills) ? text + QStringLiteral(" ✓") : text;
+bool hasPracticed() {
+    return std::ranges::any_of(allSkills(), [](Skill one) { return !StudyRecord::historyOf(one).all().empty(); });
+}
+
+/// Shows a dot for each skill after `line`, and says in words what the dots mean.
+void showSkills(HomeCard& card, const QString& title, const QString& line, const std::vector<Skill>& skills) {
+    const auto mastered =
+        static_cast<int>(std::ranges::count_if(skills, [](Skill one) { return levelOf(one).isMastered(); }));
+    const QString dots = HomePage::tr("Mastered %1").arg(dotsText(mastered, static_cast<int>(skills.size())));
+    card.setTexts(title, skills.empty() ? line : (line + u'\n' + dots).trimmed());
+    card.setToolTip(skills.empty() ? QString()
+                                   : HomePage::tr("Skills mastered: %1 of %2").arg(mastered).arg(skills.size()));
+    card.setAccessibleName((title + u'\n' + card.toolTip()).trimmed());
 }
 
 }  // namespace
@@ -51,7 +60,6 @@ HomePage::HomePage(Shell& shell)
       m_done(new FrameButton),
       m_resume(new FrameButton),
       m_search(new FrameButton),
-      m_continue(new FrameButton),
       m_recent(new FrameButton),
       m_challenges(new FrameButton),
       m_teach(new FrameButton),
@@ -144,9 +152,11 @@ QLayout* HomePage::makeWays() {
     column->addWidget(m_path = new HomeCard(m_shell.bench.appearance));
     m_path->setObjectName(QStringLiteral("path"));
     connect(m_path, &QAbstractButton::clicked, this,
-            [this] { m_shell.part<StudyPath>().resume(StudyRecord::currentPath()); });
+            [this] { m_shell.actions.action(nextStepOf(m_lessons).action).trigger(); });
     m_path->setPrimary(true);
     column->addWidget(m_tour = cardFor("lesson.0"));
+    column->addWidget(m_start = cardFor("path"));
+    m_start->setObjectName(QStringLiteral("start"));
     column->addWidget(m_practice = cardFor("practice"));
     m_challenges->setObjectName(QStringLiteral("challenge.continue"));
     connect(m_challenges, &QToolButton::clicked, &m_shell.actions.action("challenge.continue"), &QAction::trigger);
@@ -163,10 +173,6 @@ QLayout* HomePage::makeWays() {
 }
 
 QLayout* HomePage::makeLessonsHead() {
-    m_continue->setObjectName(QStringLiteral("continue"));
-    connect(m_continue, &QToolButton::clicked, this, [this] {
-        if (const CourseLesson* next = m_lessons.nextUnfinished()) m_lessons.open(*next);
-    });
     m_done->setObjectName(QStringLiteral("done"));
     connect(m_done, &QToolButton::clicked, &m_shell.actions.action("study.progress"), &QAction::trigger);
     connect(m_studies, &QCheckBox::clicked, &m_shell.actions.action("study"), &QAction::trigger);
@@ -175,7 +181,6 @@ QLayout* HomePage::makeLessonsHead() {
     row->addWidget(m_done);
     row->addStretch();
     row->addWidget(m_studies);
-    row->addWidget(m_continue);
     m_stackedOnPhones.push_back(row);
     return row;
 }
@@ -251,16 +256,20 @@ void HomePage::refresh() {
     m_sandboxTitle->setText(tr("Sandbox"));
     m_picture->showSandbox(sandbox() ? m_sandboxView : nullptr);
     m_status->setText(m_picture->status());
-    showPath();
+    const NextStep next = nextStepOf(m_lessons);
+    m_path->setTexts(next.title, next.line);
+    // The second card is for those who have not begun a path: the tour, or else the start that the first card has left.
+    const bool hasBegunPath = StudyRecord::place(firstHour()) || StudyRecord::place(secondHour());
     m_tour->setTexts(m_shell.actions.action("lesson.0").text(), tr("If you know ZooKeeper: ZabLab in five minutes"));
+    m_tour->setVisible(!hasBegunPath && next.action == "path");
+    m_start->setTexts(m_shell.actions.action("path").text(), tr("If you are new to ZooKeeper"));
+    m_start->setVisible(!hasBegunPath && next.action != "path");
     const int won = StudyRecord::challengesWon();
     m_challenges->setText(won == 0 ? tr("Challenges")
                                    : tr("Challenges: %1 of %2 won").arg(won).arg(courseChallenges().size()));
     m_challenges->setToolTip(tr("Here is an ensemble. Can you break it?"));
-    const bool hasPracticed =
-        std::ranges::any_of(allSkills(), [](Skill one) { return StudyRecord::levelOf(one).answerNumber > 0; });
-    m_practice->setTexts(tr("Practice"),
-                         hasPracticed ? solvedText(allSkills()) : tr("Ten new problems, graded by the simulator"));
+    if (hasPracticed()) showSkills(*m_practice, tr("Practice"), {}, allSkills());
+    else showSkills(*m_practice, tr("Practice"), tr("Ten new problems, graded by the simulator"), {});
     m_guide->setTexts(tr("Study guide"), tr("Check a note, or an interview answer"));
     m_teach->setText(tr("Teach the note"));
     m_teach->setToolTip(m_shell.actions.action("guide.note").toolTip());
@@ -270,24 +279,6 @@ void HomePage::refresh() {
     showLessons();
 }
 
-void HomePage::showPath() {
-    const Plan& path = StudyRecord::currentPath();
-    const std::vector<const CourseLesson*> stops = path.stops();
-    const std::optional<StudyRecord::Place> place = StudyRecord::place(path);
-    const bool isFirst = &path == &firstHour();
-    if (StudyRecord::isFinished(path)) m_path->setTexts(tr("Both hours  ✓"), tr("See what you have learned"));
-    else if (place)
-        m_path->setTexts(
-            isFirst ? tr("Continue the first hour") : tr("Continue the second hour"),
-            tr("%1 of %2: %3").arg(place->stop + 1).arg(stops.size()).arg(lessonText(stops[place->stop]->title)));
-    else if (isFirst)
-        m_path->setTexts(tr("Start here: the first hour"),
-                         tr("New to ZooKeeper? %1 stops, about %2 minutes").arg(stops.size()).arg(path.minutes));
-    else
-        m_path->setTexts(tr("Next: the second hour"),
-                         tr("From ZAB to CAP: %1 stops, about %2 minutes").arg(stops.size()).arg(path.minutes));
-}
-
 void HomePage::showLessons() {
     const auto doneText = [this](const std::function<bool(const CourseLesson&)>& counts) {
         const auto all = static_cast<int>(std::ranges::count_if(courseLessons(), counts));
@@ -295,27 +286,21 @@ void HomePage::showLessons() {
             courseLessons(), [&](const CourseLesson& l) { return counts(l) && m_lessons.isFinished(l); });
         return done == 0 ? tr("%1 lessons").arg(all) : tr("%1 of %2 seen").arg(done).arg(all);
     };
-    const CourseLesson* next = m_lessons.nextUnfinished();
     const bool hasBegun =
         std::ranges::any_of(courseLessons(), [this](const CourseLesson& l) { return m_lessons.isFinished(l); });
     m_lessonsTitle->setText(tr("Lessons"));
     m_done->setText(doneText([](const CourseLesson&) { return true; }));
     m_done->setToolTip(m_shell.actions.action("study.progress").toolTip());
     m_done->setVisible(hasBegun);
-    // Continue is hidden during the two hours, so that the student has only one next step.
-    const bool hasTakenPath = StudyRecord::place(firstHour()) || StudyRecord::place(secondHour());
-    m_continue->setVisible(next && hasBegun && (!hasTakenPath || StudyRecord::isFinished(StudyRecord::currentPath())));
-    if (next) m_continue->setText(tr("Continue with lesson %1").arg(next->number));
     const QAction& study = m_shell.actions.action("study");
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());
     m_studies->setChecked(study.isChecked());
     for (int topic = 0; HomeCard * card : m_topics) {
-        std::vector<Skill> skills = allSkills();
+        std::vector<Skill> skills = hasPracticed() ? allSkills() : std::vector<Skill>();
         std::erase_if(skills, [topic](Skill one) { return topicOf(one) != topic; });
-        QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });
-        if (hasBegun && !skills.empty()) line += u'\n' + solvedText(skills);
-        card->setTexts(courseText(courseTopics()[static_cast<std::size_t>(topic++)]), line);
+        const QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });
+        showSkills(*card, courseText(courseTopics()[static_cast<std::size_t>(topic++)]), line, skills);
     }
 }
 

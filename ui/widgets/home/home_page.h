@@ -46,7 +46,6 @@ private:
     void makeTopics();
     HomeCard* cardFor(const char* actionId);
     void refresh();
-    void showPath();
     void showLessons();
     void arrange();
     void stack(int em);
@@ -55,9 +54,10 @@ private:
     LessonMenus& m_lessons;
     LivePicture* m_picture;
     QLabel *m_motto, *m_sandboxTitle, *m_status, *m_lessonsTitle;
-    FrameButton *m_done, *m_resume, *m_search, *m_continue, *m_recent, *m_challenges, *m_teach;
+    FrameButton *m_done, *m_resume, *m_search, *m_recent, *m_challenges, *m_teach;
     QCheckBox* m_studies;
-    HomeCard *m_path = nullptr, *m_tour = nullptr, *m_practice = nullptr, *m_guide = nullptr, *m_open = nullptr;
+    HomeCard *m_path = nullptr, *m_tour = nullptr, *m_start = nullptr, *m_practice = nullptr, *m_guide = nullptr,
+             *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
     QBoxLayout *m_stackedUpright = nullptr, *m_ways = nullptr;

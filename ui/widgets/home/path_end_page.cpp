@@ -6,9 +6,13 @@
 #include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
+#include "ui/widgets/home/next_step.h"
+#include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/questions/practice.h"
 #include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
@@ -17,9 +21,22 @@
 namespace zab {
 namespace {
 
-/// Its goal needs what that hour has taught.
-const CourseChallenge& challengeAfter(const Plan& path) {
-    return challengeFor(&path == &firstHour() ? Skill::Read : Skill::CatchingUp);
+/// After an hour, its goal needs what that hour has taught. After a round, it is about the weakest skill.
+const CourseChallenge& challengeAfter(const Plan* path, const Practice::Round& round) {
+    if (path || round.problems.empty()) return challengeFor(path == &secondHour() ? Skill::CatchingUp : Skill::Read);
+    const auto strength = [](const ProblemName& one) { return levelOf(one.skill).casesInARow; };
+    return challengeFor(std::ranges::min(round.problems, {}, strength).skill);
+}
+
+QString changeText(const SkillLevel& before, const SkillLevel& now) {
+    if (now.isMastered())
+        return before.isMastered() ? PathEndPage::tr("Still mastered") : PathEndPage::tr("Mastered in this round");
+    if (now.isMissed())
+        return PathEndPage::tr("Missed. Solve all %1 kinds of problem in a row to master it.").arg(now.cases);
+    return PathEndPage::tr("Kinds of problem solved in a row: %1 of %2 (before: %3)")
+        .arg(now.casesInARow)
+        .arg(now.cases)
+        .arg(before.casesInARow);
 }
 
 }  // namespace
@@ -31,7 +48,7 @@ PathEndPage::PathEndPage(Shell& shell)
       m_grid(new QGridLayout),
       m_ways(new QHBoxLayout),
       m_onward(addWay("path.onward")->asPrimary()),
-      m_retry(addWay("path.retry")),
+      m_practice(addWay("path.practice")),
       m_challenge(addWay("path.challenge")),
       m_real(addWay("path.real")),
       m_home(addWay("path.home")),
@@ -54,19 +71,18 @@ PathEndPage::PathEndPage(Shell& shell)
     column->addLayout(m_grid, 1);
     column->addLayout(m_ways);
     setWidget(content);
-    addTakeaways();
 
-    connect(m_onward, &QToolButton::clicked, this, [this] {
-        m_shell.actions.action(&m_paths.endedPath() == &firstHour() ? "path.second" : "practice").trigger();
+    connect(m_onward, &QToolButton::clicked, this,
+            [this] { m_shell.actions.action(nextStepOf(m_shell.part<LessonMenus>()).action).trigger(); });
+    connect(m_practice, &QToolButton::clicked, &shell.actions.action("practice"), &QAction::trigger);
+    connect(m_challenge, &QToolButton::clicked, this, [this] {
+        m_shell.documents.open(challengeAfter(m_paths.endedPath(), m_shell.part<Practice>().round()).path);
     });
-    connect(m_retry, &QToolButton::clicked, this, [this] { m_paths.retryMissed(m_paths.endedPath()); });
-    connect(m_challenge, &QToolButton::clicked, this,
-            [this] { m_shell.documents.open(challengeAfter(m_paths.endedPath()).path); });
     connect(m_real, &QToolButton::clicked, &shell.actions.action("help.real"), &QAction::trigger);
     connect(m_home, &QToolButton::clicked, &shell.actions.action("home"), &QAction::trigger);
     connect(m_again, &QToolButton::clicked, this, [this] {
-        StudyRecord::notePlace(m_paths.endedPath(), {});
-        m_paths.open(m_paths.endedPath(), {});
+        StudyRecord::notePlace(*m_paths.endedPath(), {});
+        m_paths.open(*m_paths.endedPath(), {});
     });
     connect(&shell, &Shell::refreshed, this, &PathEndPage::refresh);
 }
@@ -78,41 +94,68 @@ FrameButton* PathEndPage::addWay(const char* name) {
     return button;
 }
 
-void PathEndPage::addTakeaways() {
-    for (std::size_t stop = 0; stop < std::max(firstHour().stops().size(), secondHour().stops().size()); ++stop) {
-        HomeCard* card = m_takeaways.emplace_back(new HomeCard(m_shell.bench.appearance));
-        card->setParent(widget());
-        card->setObjectName(QStringLiteral("takeaway%1").arg(stop + 1));
-        connect(card, &QAbstractButton::clicked, this, [this, stop] { m_paths.open(m_paths.endedPath(), {stop}); });
-    }
-}
-
 void PathEndPage::refresh() {
     if (!m_shell.mode.layout().pathEnd) return;
-    const Plan& path = m_paths.endedPath();
-    const std::vector<const CourseLesson*> stops = path.stops();
-    arrange(static_cast<int>(stops.size()));
-    m_heading->setText(&path == &firstHour() ? tr("That was the first hour. Here is what to remember.")
-                                             : tr("That was the second hour. Here is what to remember."));
-    for (std::size_t i = 0; i < m_takeaways.size(); ++i) {
-        m_takeaways[i]->setVisible(i < stops.size());
-        if (i < stops.size()) m_takeaways[i]->setTexts(courseText(stops[i]->idea), lessonText(stops[i]->title));
+    m_cards.clear();
+    if (const Plan* path = m_paths.endedPath()) listStops(*path);
+    else listRound();
+    for (std::size_t i = m_takeaways.size(); i < m_cards.size(); ++i) {
+        HomeCard* card = m_takeaways.emplace_back(new HomeCard(m_shell.bench.appearance));
+        card->setParent(widget());
+        card->setObjectName(QStringLiteral("takeaway%1").arg(i + 1));
+        // Opening it refreshes the list, so the card is copied first.
+        connect(card, &QAbstractButton::clicked, this, [this, i] { Card(m_cards.at(i)).open(); });
     }
-    // The stored answers are those of one student, and say nothing about a class.
-    showWays(m_shell.mode.state().isPresenting() ? 0 : StudyRecord::wrongOn(path).size());
+    arrange(static_cast<int>(m_cards.size()));
+    for (std::size_t i = 0; i < m_takeaways.size(); ++i) {
+        m_takeaways[i]->setVisible(i < m_cards.size());
+        if (i < m_cards.size()) m_takeaways[i]->setTexts(m_cards[i].title, m_cards[i].line);
+    }
+    showWays();
 }
 
-void PathEndPage::showWays(std::size_t missed) {
-    const bool isFirst = &m_paths.endedPath() == &firstHour();
-    m_onward->setText(isFirst ? tr("Second hour (about %1 minutes)").arg(secondHour().minutes)
-                              : tr("Practice: ten new problems"));
-    m_retry->setText(tr("Retry missed questions (%1)").arg(missed));
-    m_retry->setVisible(missed > 0);
+void PathEndPage::listStops(const Plan& path) {
+    m_heading->setText(&path == &firstHour() ? tr("That was the first hour. Here is what to remember.")
+                                             : tr("That was the second hour. Here is what to remember."));
+    for (const CourseLesson* stop : path.stops())
+        m_cards.push_back({courseText(stop->idea), lessonText(stop->title),
+                           [this, &path, index = m_cards.size()] { m_paths.open(path, {index}); }});
+}
+
+void PathEndPage::listRound() {
+    const Practice::Round& round = m_shell.part<Practice>().round();
+    const auto opener = [this](const std::string& id) { return [this, id] { m_shell.actions.action(id).trigger(); }; };
+    auto right = std::ranges::count_if(round.problems, &StudyRecord::isSolved);
+    for (const auto& [skill, before] : round.before)
+        m_cards.push_back(
+            {levelText(skill), changeText(before, levelOf(skill)), opener("problem." + std::string(skillId(skill)))});
+    for (const auto& [lesson, question] : round.questions) {
+        const bool isRight = StudyRecord::resultOf(question->text) == StudyRecord::Result::Right;
+        right += isRight ? 1 : 0;
+        m_cards.push_back(
+            {lessonText(lesson->title),
+             isRight ? tr("You got its question right this time") : tr("Its question comes back in your next review"),
+             opener(LessonMenus::actionOf(*lesson))});
+    }
+    QStringList heading{tr("You got %1 of %2 right on the first try.").arg(right).arg(round.size)};
+    if (!stepOfReview()) heading << tr("Nothing else is due today.");
+    m_heading->setText(paragraphText(heading));
+}
+
+void PathEndPage::showWays() {
+    const Plan* path = m_paths.endedPath();
+    const NextStep next = nextStepOf(m_shell.part<LessonMenus>());
+    m_onward->setText(next.title);
+    m_onward->setToolTip(next.line);
+    m_practice->setText(tr("Practice: ten new problems"));
+    m_practice->setVisible(next.action != "practice");
+    m_challenge->setVisible(next.action != "challenge.continue");
     m_challenge->setText(tr("Try a challenge"));
     m_real->setText(m_shell.actions.action("help.real").text());
-    m_real->setVisible(!isFirst);
+    m_real->setVisible(path == &secondHour());
     m_home->setText(m_shell.actions.action("home").text());
     m_again->setText(tr("Start again"));
+    m_again->setVisible(path != nullptr);
 }
 
 void PathEndPage::arrange(int stops) {
@@ -126,10 +169,13 @@ void PathEndPage::arrange(int stops) {
     widget()->layout()->setContentsMargins(window.isPhone ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
     const bool isNarrow = window.isUpright || window.isPhone;
     m_ways->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    const QSize cells = isNarrow ? QSize(1, stops) : QSize(2, (stops + 1) / 2);
+    const QSize cells(isNarrow ? 1 : 2, stops);
     if (std::exchange(m_cells, cells) == cells) return;
-    for (int i = 0; i < stops; ++i)
-        m_grid->addWidget(m_takeaways[static_cast<std::size_t>(i)], i % cells.height(), i / cells.height());
+    constexpr int kLeastRows = 5;  // The few cards of a short round must not fill the page.
+    const int rows = (stops + cells.width() - 1) / cells.width();
+    for (int row = 0; row < std::max(kLeastRows, m_grid->rowCount()); ++row)
+        m_grid->setRowStretch(row, row < std::max(rows, kLeastRows) ? 1 : 0);
+    for (int i = 0; i < stops; ++i) m_grid->addWidget(m_takeaways[static_cast<std::size_t>(i)], i % rows, i / rows);
     m_grid->setColumnStretch(0, 1);
     m_grid->setColumnStretch(1, cells.width() - 1);
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The end of a path: what each stop has taught, and the ways on.
+// The end of a path or of a round: what each stop has taught or what the round has changed, and the ways on.
 #pragma once
 
 #include <QScrollArea>
 
+#include <functional>
 #include <vector>
 
 class QBoxLayout;
@@ -16,6 +17,7 @@ class FrameButton;
 class HomeCard;
 class Shell;
 class StudyPath;
+struct Plan;
 
 class PathEndPage : public QScrollArea {
     Q_OBJECT
@@ -23,10 +25,16 @@ public:
     explicit PathEndPage(Shell& shell);
 
 private:
+    struct Card {
+        QString title, line;
+        std::function<void()> open;
+    };
+
     FrameButton* addWay(const char* name);
-    void addTakeaways();
     void refresh();
-    void showWays(std::size_t missed);
+    void listStops(const Plan& path);
+    void listRound();
+    void showWays();
     void arrange(int stops);
 
     Shell& m_shell;
@@ -34,9 +42,10 @@ private:
     QLabel* m_heading;
     QGridLayout* m_grid;
     QBoxLayout* m_ways;
+    std::vector<Card> m_cards;
     std::vector<HomeCard*> m_takeaways;
-    FrameButton *m_onward, *m_retry, *m_challenge, *m_real, *m_home, *m_again;
-    QSize m_cells;  ///< The grid has this many columns and rows.
+    FrameButton *m_onward, *m_practice, *m_challenge, *m_real, *m_home, *m_again;
+    QSize m_cells;  ///< The grid has this many columns, and this many cards.
 };
 
 }  // namespace zab

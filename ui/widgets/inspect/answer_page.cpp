@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/answer_page.h"
 
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/features/course/curriculum.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/results/result_chooser.h"
 #include "ui/widgets/shell/shell.h"
@@ -94,7 +96,16 @@ void AnswerPage::setActive(bool isActive) {
     if (!isActive) update(false);
 }
 
+const Problem::Asked* AnswerPage::answeredProblem() const {
+    const Poll& poll = m_shell.part<Poll>();
+    const bool isAtAnswer = poll.isRevealed() && !poll.isAtQuestion() && !poll.isOnItsWay();
+    const bool isChosen =
+        isAtAnswer && m_shell.bench.lens.selection() == Selection::ofEvent(poll.question()->evidence.event);
+    return isChosen ? poll.ofProblem() : nullptr;
+}
+
 Subject AnswerPage::subject() const {
+    if (const Problem::Asked* asked = answeredProblem()) return asked->subject;
     const Selection& selection = m_shell.bench.lens.selection();
     const HitTarget& part = m_shell.part<TwinStages>().stage().selection();
     return subjectOf(selection, StageController::selectionOf(part) == selection ? part : HitTarget());
@@ -106,8 +117,16 @@ void AnswerPage::update(bool isWanted) {
         m_asked.reset();
     }
     m_answers = isWanted ? m_explainer.explain(m_subject) : std::vector<Answer>();
-    const auto chosen = std::ranges::find_if(m_answers, [this](const Answer& one) { return one.question == m_chosen; });
-    m_shown = chosen == m_answers.end() ? 0 : static_cast<std::size_t>(chosen - m_answers.begin());
+    const Problem::Asked* asked = isWanted ? answeredProblem() : nullptr;
+    const auto isChosen = [&](const Answer& one) {
+        return asked ? one.question.id == asked->why : one.question == m_chosen;
+    };
+    const auto chosen = std::ranges::find_if(m_answers, isChosen);
+    if (asked && chosen == m_answers.end()) m_answers.clear();  // Another answer would be beside the point.
+    m_shown = m_answers.empty() || chosen == m_answers.end() ? 0 : static_cast<std::size_t>(chosen - m_answers.begin());
+    // A leader that the problem has just elected cannot be said to remain one.
+    if (asked && asked->why == ClauseId::WhyLeads && !m_answers.empty())
+        std::erase_if(m_answers[m_shown].facts, [](const Fact& one) { return one.clause.id == ClauseId::KeepsQuorum; });
     m_explainer.lookAhead(m_shell.progress().asksLater ? nullptr : shown());
     if (!m_answers.empty()) m_answers[m_shown] = m_explainer.withDecidingActions(m_subject, m_answers[m_shown]);
     m_explanation = m_answers.empty() ? Explanation() : m_explainer.explanationOf(m_subject);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "engine/runs/document/branch_info.h"
+#include "engine/teaching/practice/problem.h"
 #include "ui/bridge/explainer_client.h"
 #include "ui/models/lens/lens.h"
 
@@ -33,6 +34,8 @@ public:
     bool isAboutPart() const {
         return m_subject.kind == Subject::Kind::Vote || m_subject.kind == Subject::Kind::Eureka;
     }
+    /// Returns the problem's question if its answer is what the drawer explains, or else nullptr.
+    const Problem::Asked* answeredProblem() const;
     QString html() const;
     /// For the buttons that html() leaves room for.
     QStringList repairLabels() const;

@@ -13,6 +13,8 @@
 #include "ui/words/details/evidence_of.h"
 #include "ui/words/details/plain_narrator.h"
 #include "ui/words/glossary/glossary.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/observation_words.h"
 #include "ui/words/text/property_words.h"
@@ -65,13 +67,18 @@ PlainNarrator narratorOfDrawer(const Shell& shell) {
     return {feed.trace(), *feed.view(), shell.mode.layout().isQuiet ? feed.progress().details : ShownDetails()};
 }
 
+QString reasonsHtml(const Answer* answer, const Shell& shell) {
+    QString page;
+    if (answer)
+        for (const QString& reason : narratorOfDrawer(shell).reasons(answer->facts))
+            page += paragraphHtml(reason.toHtmlEscaped());
+    return page;
+}
+
 /// A newcomer gets the reasons that fit the lesson's picture, and is told where the rest is.
 QString plainAnswerHtml(const Answer* answer, const Shell& shell) {
-    const PlainNarrator narrator = narratorOfDrawer(shell);
-    const QString question = answer ? narrator.wordsOf(answer->question) : QString();
-    QString page;
-    if (!question.isEmpty())
-        for (const QString& reason : narrator.reasons(answer->facts)) page += paragraphHtml(reason.toHtmlEscaped());
+    const QString question = answer ? narratorOfDrawer(shell).wordsOf(answer->question) : QString();
+    QString page = question.isEmpty() ? QString() : reasonsHtml(answer, shell);
     if (!page.isEmpty()) page.prepend(paragraphHtml(question.toHtmlEscaped(), "question"));
     return page +
            paragraphHtml(
@@ -80,16 +87,20 @@ QString plainAnswerHtml(const Answer* answer, const Shell& shell) {
            paragraphHtml(linkHtml(QStringLiteral("everything:"), DetailsPanel::tr("Show everything")));
 }
 
-QString storyHtml(const Evidence& evidence, const Shell& shell) {
+QString storyHtml(const Question& question, const Shell& shell) {
+    const Evidence& evidence = question.evidence;
     QString rows, before;
     int number = 0;
     std::size_t index = 0;
+    // Two numberings would be mixed up.
+    const bool hasOwnSteps = !stepsOfQuestion(lessonText(question.text)).isEmpty();
     for (const QString& sentence : narratorOfDrawer(shell).story(evidence)) {
         const QString target = QStringLiteral("event:%1").arg(evidence.story[index++]);
         const QString link =
             shell.mode.layout().isQuiet ? sentence.toHtmlEscaped() : linkHtml(target, sentence, "plain");
         if (!sentence.isEmpty() && std::exchange(before, sentence) != sentence)
-            rows += QStringLiteral("<tr><td class='soft'>%1</td><td>%2</td></tr>").arg(++number).arg(link);
+            rows += QStringLiteral("<tr><td class='soft'>%1</td><td>%2</td></tr>")
+                        .arg(hasOwnSteps ? QStringLiteral("·") : QString::number(++number), link);
     }
     return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
 }
@@ -231,7 +242,8 @@ Selection DetailsPanel::subject() const {
 void DetailsPanel::inspectRun(const Selection& subject) {
     m_inspection = inspect(subject, m_shell.bench.feed.trace(), *m_shell.bench.feed.view());
     const bool isWholeRecipe = subject.kind == Selection::Kind::RecipePart && !subject.client;
-    m_answers.update(!hasOpenQuestion(m_shell.progress()) && !storyOfAnswer() && !isRuleOrProperty(subject) &&
+    const bool isOnlyStory = storyOfAnswer() && !m_answers.answeredProblem();
+    m_answers.update(!hasOpenQuestion(m_shell.progress()) && !isOnlyStory && !isRuleOrProperty(subject) &&
                      !isWholeRecipe && !isRoundChosen(m_shell));
     m_evidence.reset();
 }
@@ -323,9 +335,15 @@ QString DetailsPanel::html() const {
 
 QString DetailsPanel::reasonHtml() const {
     const Selection& selection = m_shell.bench.lens.selection();
-    if (const std::optional<Asking>& asking = m_shell.progress().asking; asking && storyOfAnswer())
-        return paragraphHtml(tr("Why is that the answer?").toHtmlEscaped(), "question") +
-               storyHtml(asking->question->evidence, m_shell);
+    if (const std::optional<Asking>& asking = m_shell.progress().asking; asking && storyOfAnswer()) {
+        QString page = paragraphHtml(tr("Why is that the answer?").toHtmlEscaped(), "question");
+        if (const Problem::Asked* asked = m_answers.answeredProblem()) {
+            page += asked->why ? reasonsHtml(m_answers.shown(), m_shell)
+                               : paragraphHtml(lessonText(asking->question->reveal).toHtmlEscaped());
+            page += paragraphHtml(tr("What happened").toHtmlEscaped(), "heading");
+        }
+        return page + storyHtml(*asking->question, m_shell);
+    }
     if (isRuleOrProperty(selection) && !m_inspection.why.isEmpty()) {
         const QString demo =
             demoOf(selection).isEmpty()

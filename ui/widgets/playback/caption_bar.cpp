@@ -59,7 +59,7 @@ FrameButton* makeNextButton(Shell& shell) {
     FrameButton* next = (new FrameButton(shell.actions.action("run.next")))->asPrimary()->withWidth(7);
     QObject::connect(&shell, &Shell::refreshed, next, [&shell, next, wasPlaying = false]() mutable {
         const bool plays = shell.progress().playing;
-        setStyleProperty(*next, "primary", !plays || !shell.mode.layout().isQuiet);
+        setStyleProperty(*next, "primary", !plays || !shell.mode.state().mustWatch());
         // A click that began before an answer was on the screen must not pass it.
         if (std::exchange(wasPlaying, plays) && !plays && shell.progress().asking) next->setDown(false);
     });

@@ -13,7 +13,7 @@ namespace {
 // The quiet window has no Play button and no clock, so Next says that time runs.
 QString labelOfNextButton(Shell& shell) {
     const Progress& progress = shell.progress();
-    if (progress.playing && shell.mode.layout().isQuiet) return RunActions::tr("Playing…");
+    if (progress.playing && shell.mode.state().mustWatch()) return RunActions::tr("Playing…");
     if (isAtEndOfDetour(shell)) return RunActions::tr("Resume the lesson");
     const bool isAtQuestion = progress.asking && progress.asking->stage == Asking::Stage::Open;
     // A student has to choose first, so the button does not offer to show the answer.

@@ -63,7 +63,7 @@ void installQuestions(Shell& shell) {
     shell.part<CaptionBar>().setOptions(new OptionRow(shell, *poll, *actions, *study));
     auto* lessons = new LessonMenus(shell, *study);
     new PlanMenus(shell, *lessons, *study);
-    new StudyPath(shell, *lessons, *study, *new Practice(shell, *lessons, *study));
+    new StudyPath(shell, *lessons, *study, *new Practice(shell, *lessons, *study, *poll));
 
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",

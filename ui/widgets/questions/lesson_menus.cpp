@@ -29,20 +29,19 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .menu = {"plans", 1},
                        .isEnabled = [this] { return neighbor(-1) != nullptr; }},
                       [this] { openInPlan(*neighbor(-1)); });
-    shell.actions.add(
-        {.id = "study.progress",
-         .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
-         .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
-         .menu = {"lessons", 31}},
-        [this] {
-            auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
-            connect(map, &StudyMap::saveWanted, this, [this] { m_shell.actions.action("study.save").trigger(); });
-            connect(map, &StudyMap::claimsWanted, &m_shell.actions.action("guide.retry"), &QAction::trigger);
-            connect(map, &StudyMap::problemWanted, this, [this](Skill skill) {
-                m_shell.actions.action("problem." + std::string(skillId(skill))).trigger();
-            });
-            map->open();
-        });
+    shell.actions.add({.id = "study.progress",
+                       .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
+                       .menu = {"lessons", 31}},
+                      [this] {
+                          auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
+                          connect(map, &StudyMap::saveWanted, this,
+                                  [this] { m_shell.actions.action("study.save").trigger(); });
+                          connect(map, &StudyMap::problemWanted, this, [this](Skill skill) {
+                              m_shell.actions.action("problem." + std::string(skillId(skill))).trigger();
+                          });
+                          map->open();
+                      });
     addProgressFile(shell, study);
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         m_seenTexts.clear();
@@ -155,14 +154,8 @@ void LessonMenus::followRun() {
     UserMessage message{"lesson", {}};
     // For a newcomer, the last caption is the takeaway, and Next leads on.
     const bool leadsOn = lesson ? path() || isStory(*lesson) : state.isOnPath;
-    if (hasEnded && !state.isPresenting() && !state.isHome && !leadsOn) {
+    if (hasEnded && !state.isPresenting() && !state.isHome && !leadsOn && !m_study.hasRepeated())
         message = endOfLesson(lesson);
-    } else if (m_study.hasRepeated() && !state.isHome && !(path() && state.isOnPath)) {
-        message.text = tr("That was a question you missed earlier.");
-        offerRepeat(message, false);
-        if (const CourseLesson* next = nextUnfinished())
-            message.offers.push_back({tr("Go to lesson %1").arg(next->number), [this, next] { open(*next); }});
-    }
     m_shell.messages.post(std::move(message));
 }
 
@@ -185,21 +178,7 @@ UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     const int answered = right + StudyRecord::count(*lesson, StudyRecord::Result::Wrong);
     message.text = courseText(lesson->idea);
     if (answered > 0) message.text = tr("%1 You got %2 of %3 right.").arg(message.text).arg(right).arg(answered);
-    offerRepeat(message, next != nullptr);
     return message;
-}
-
-void LessonMenus::offerRepeat(UserMessage& message, bool onlyDue) {
-    std::vector<StudyRecord::Item> missed = StudyRecord::wrong(onlyDue ? QDate::currentDate() : QDate());
-    if (const std::optional<Asking>& asking = m_shell.progress().asking)  // its answer is on the screen
-        std::stable_partition(missed.begin(), missed.end(), [&](const StudyRecord::Item& item) {
-            return item.question->text != asking->question->text;
-        });
-    if (missed.empty()) return;
-    const CourseLesson& lesson = *missed.front().lesson;
-    message.offers.push_back({isStory(lesson) ? tr("Retry a question from a story")
-                                              : tr("Retry a question from lesson %1").arg(lesson.number),
-                              [this, item = missed.front()] { m_study.study(*item.lesson, item.question); }});
 }
 
 }  // namespace zab

@@ -54,7 +54,6 @@ private:
     void followRun();
     QString labelOfNext(const CourseLesson& next) const;
     UserMessage endOfLesson(const CourseLesson* lesson);
-    void offerRepeat(UserMessage& message, bool onlyDue);
 
     Shell& m_shell;
     StudyMode& m_study;

@@ -105,9 +105,10 @@ void OptionRow::showTile(std::size_t option) {
     if (exists) {
         const Question::Choice& choice = question->choices[option];
         face.text = lessonText(choice.text);
-        if (m_poll.isRevealed()) face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
+        if (m_poll.isRevealed() || m_study.hasEarlyVerdict())
+            face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
         if (m_poll.isAlsoAccepted(option)) face.verdict = Mark::None;
-        if (m_study.choiceOf(option) == 1 && leadsToSecondTry(*question, option)) face.verdict = Mark::Wrong;
+        if (m_study.choiceOf(option) == 1 && m_study.leadsToSecondTry(option)) face.verdict = Mark::Wrong;
         if (m_poll.isRevealed() && !choice.belief.empty())
             face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
         // Before the answer only hands are shown, because the class has seen those anyway.

@@ -1,67 +1,80 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens problems one after the other, and records whether the student has solved each at the first try.
+// Opens problems and missed questions one after the other: on a path, in a round, or in the drill of one skill.
 #pragma once
 
 #include "ui/features/course/skills.h"
+#include "ui/features/course/study_record.h"
 
 #include <QObject>
 
 #include <functional>
+#include <variant>
 
 namespace zab {
 
 class LessonMenus;
+class Poll;
 class Shell;
 class StudyMode;
 
 class Practice : public QObject {
     Q_OBJECT
 public:
-    static constexpr int kProblemsInRound = 10;
+    using Task = std::variant<Exercise, StudyRecord::Item>;
+    /// What a round has asked, and where its skills stood before it.
+    struct Round {
+        std::size_t size = 0;
+        std::vector<ProblemName> problems = {};
+        std::vector<StudyRecord::Item> questions = {};
+        std::map<Skill, SkillLevel> before = {};
+    };
 
-    Practice(Shell& shell, LessonMenus& lessons, StudyMode& study);
+    Practice(Shell& shell, LessonMenus& lessons, StudyMode& study, Poll& poll);
 
     /// Opens one problem. More of its skill can follow.
     void open(const ProblemName& name);
-    /// Gives a problem for each exercise, and then calls `then`.
-    void give(std::vector<Exercise> exercises, std::function<void()> then);
+    /// Gives the tasks in their order, and then calls `then`.
+    void give(std::vector<Task> tasks, std::function<void()> then);
     /// A journal stores a problem as any other lesson. Returns its skill if it is the one that was opened last.
     std::optional<Skill> recognize(const Script& script);
     /// `then` follows the recognized problem.
     void setSequel(std::function<void()> then);
 
     /// The document's lesson is a problem.
-    bool hasProblem() const { return m_problem.has_value(); }
+    bool hasProblem() const;
+    bool isInRound() const { return m_isInRound; }
+    /// Returns the round that is under way, or else the last one.
+    const Round& round() const { return m_round; }
     /// Says how far a round has come. It is empty outside one.
     QString placeText() const;
-    /// Opens what follows if the problem is at its last answer. Returns whether it did.
-    bool leaveEndedProblem();
+    /// Opens what follows if the task is at its last answer. Returns whether it did.
+    bool leaveEndedTask();
+
+signals:
+    void roundEnded();
 
 private:
-    void addActions();
+    void addRounds();
+    void addProblems();
     std::optional<Exercise> exerciseOfLesson() const;
-    void beginRound();
-    void endRound();
+    void drill(Skill skill);
+    /// Without any task, this only says `ifNone`.
+    void beginRound(std::vector<Task> tasks, const QString& ifNone);
     void openNext();
-    void openExercise(const Exercise& exercise);
     void show(const ProblemName& name);
-    void noteAnswer(bool isRight);
     bool isShown() const;
     bool isAtEnd() const;
 
     Shell& m_shell;
     LessonMenus& m_lessons;
     StudyMode& m_study;
-    std::optional<ProblemName> m_problem;
-    QString m_file;
-    int m_questionsLeft = 0;
-    bool m_isFlawless = true;
+    Poll& m_poll;
+    QString m_file;  ///< This is the name of the task's document.
 
-    std::vector<Exercise> m_waiting;
+    std::vector<Task> m_waiting;
     std::function<void()> m_then;  ///< Without it, another problem of the same skill follows.
-    std::vector<Skill> m_round;    ///< This has the skills of the round so far, and is empty outside one.
-    int m_rightInRound = 0;
-    int m_lastSeed = 0;
+    Round m_round;
+    bool m_isInRound = false;
 };
 
 }  // namespace zab

@@ -4,7 +4,10 @@
 #include "engine/core/base/find.h"
 #include "engine/teaching/quiz/quiz.h"
 #include "ui/features/course/poll.h"
+#include "ui/features/course/skills.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/playback/announcer.h"
+#include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -160,17 +163,39 @@ void QuestionActions::followPoll() {
     m_shell.refresh();
 }
 
+void QuestionActions::tellVerdict(UserMessage& message, std::size_t option) const {
+    const ProblemName& name = m_poll.problem()->name;
+    const QString rebuttal = QString::fromStdString(m_poll.ofProblem()->rebuttals.at(option));
+    const bool isOwn = m_study.firstChoice() == option;
+    message.takesRoom = true;
+    if (rebuttal.isEmpty()) {
+        // The dots would not have moved after the first of two questions, or after a replay of a miss.
+        message.text = tr("Correct. %1").arg(StudyRecord::isSolved(name) ? levelText(name.skill) : QString()).trimmed();
+        message.level = UserMessage::Level::Done;
+        return;
+    }
+    message.text =
+        isOwn ? tr("Not quite. %1").arg(rebuttal) : tr("Option %1 is wrong. %2").arg(option + 1).arg(rebuttal);
+    if (!isOwn || levelOf(name.skill).misses < 2) return;
+    QAction* lesson = &m_shell.actions.action(LessonMenus::actionOf(lessonFor(name)));
+    message.offers.push_back({tr("Open the lesson"), [lesson] { lesson->trigger(); }});
+}
+
 void QuestionActions::showMessage() {
     UserMessage message{.owner = "question", .text = m_study.words(), .isForClass = true};
-    if (const std::optional<std::size_t> option = isAtAnswer() ? discussedOption() : std::nullopt) {
+    std::optional<std::size_t> option = isAtAnswer() ? discussedOption() : std::nullopt;
+    if (!option && m_study.hasEarlyVerdict()) option = m_study.firstChoice();
+    if (option && m_poll.ofProblem()) {
+        tellVerdict(message, *option);
+    } else if (option) {
         const Question::Choice& choice = m_poll.question()->choices[*option];
         message.text =
             choice.belief.empty()
                 ? tr("Option %1 is wrong.").arg(*option + 1)
                 : tr("Option %1 reflects a misconception: “%2”").arg(*option + 1).arg(lessonText(choice.belief));
-        if (m_poll.canBeTried(*option) && !m_shell.mode.state().isPlainStory())
-            message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     }
+    if (option && m_poll.canBeTried(*option) && !m_shell.mode.state().isPlainStory())
+        message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     const WindowState& state = m_shell.mode.state();
     if (state.isHome) m_shell.messages.withdraw("question");
     else m_shell.messages.post(std::move(message));

@@ -13,6 +13,7 @@ namespace zab {
 class Poll;
 class Shell;
 class StudyMode;
+struct UserMessage;
 struct HitTarget;
 
 class QuestionActions : public QObject {
@@ -32,6 +33,8 @@ private:
     bool isAtAnswer() const;
     std::optional<std::size_t> optionToTry() const;
     void followPoll();
+    /// Words the verdict on that option of a problem.
+    void tellVerdict(UserMessage& message, std::size_t option) const;
     void showMessage();
     void explainVoting();
 

@@ -87,13 +87,6 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     scroll->setWidgetResizable(true);
     scroll->setWidget(makeMap(appearance));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
-    m_again = buttons->addButton(tr("Retry missed questions"), QDialogButtonBox::ActionRole);
-    m_claimsAgain = buttons->addButton(tr("Retry missed claims"), QDialogButtonBox::ActionRole);
-    m_claimsAgain->setObjectName(QStringLiteral("claimsAgain"));
-    connect(m_claimsAgain, &QPushButton::clicked, this, [this] {
-        accept();
-        emit claimsWanted();
-    });
     QPushButton* save = buttons->addButton(tr("Save to a file…"), QDialogButtonBox::ResetRole);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, [this] {
@@ -101,7 +94,6 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
         emit saveWanted();
     });
     m_erase = buttons->addButton(tr("Delete my progress"), QDialogButtonBox::ResetRole);
-    m_again->setObjectName(QStringLiteral("again"));
     m_erase->setObjectName(QStringLiteral("erase"));
     m_erase->setAutoDefault(false);
     m_sum->setWordWrap(true);
@@ -109,11 +101,6 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons})
         column->addWidget(part, part == scroll ? 1 : 0);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_again, &QPushButton::clicked, this, [this] {
-        accept();
-        if (const auto wrong = StudyRecord::wrong(); !wrong.empty())
-            m_study.study(*wrong.front().lesson, wrong.front().question);
-    });
     connect(m_erase, &QPushButton::clicked, this, [this] {
         StudyRecord::erase();
         showRecord();
@@ -177,22 +164,16 @@ void StudyMap::showRecord() {
         tile->setAccessibleDescription(inWords(r, w, o));
         tile->update();
     }
-    for (const Skill skill : allSkills()) {
-        const StudyRecord::SkillLevel level = StudyRecord::levelOf(skill);
-        const QString streak =
-            tr("%1: %2 of %3 in a row").arg(skillName(skill)).arg(level.streak).arg(StudyRecord::kStreakToSolve);
-        findChild<QPushButton*>(skillButtonName(skill))
-            ->setText(level.isSolved() ? tr("%1: mastered ✓").arg(skillName(skill)) : streak);
-    }
-    const int missedClaims = StudyRecord::countClaims(Wrong);
-    const QString claims = inWords(StudyRecord::countClaims(Right), missedClaims, StudyRecord::countClaims(NotAsked));
+    for (const Skill skill : allSkills()) findChild<QPushButton*>(skillButtonName(skill))->setText(levelText(skill));
+    const QString claims =
+        inWords(StudyRecord::countClaims(Right), StudyRecord::countClaims(Wrong), StudyRecord::countClaims(NotAsked));
+    const QString legend = tr("Skills · Each dot is a kind of problem. Solve all kinds in a row to master the skill.");
     m_sum->setText(
+        legend + u'\n' +
         tr("Questions in lessons · %1\nClaims in the study guide · %2\nChallenges won: %3 of %4. Your progress is stored only on this computer.")
             .arg(inWords(right, wrong, open), claims)
             .arg(StudyRecord::challengesWon())
             .arg(courseChallenges().size()));
-    m_claimsAgain->setEnabled(missedClaims > 0);
-    m_again->setEnabled(wrong > 0);
     m_erase->setEnabled(!StudyRecord::isEmpty());
 }
 

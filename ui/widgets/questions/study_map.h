@@ -23,7 +23,6 @@ public:
 signals:
     void problemWanted(zab::Skill skill);
     void saveWanted();
-    void claimsWanted();
 
 private:
     QWidget* makeMap(const Appearance& appearance);
@@ -31,7 +30,7 @@ private:
 
     StudyMode& m_study;
     QLabel* m_sum;
-    QPushButton *m_again, *m_claimsAgain, *m_erase;
+    QPushButton* m_erase;
 };
 
 }  // namespace zab

@@ -16,11 +16,6 @@ QString studiesAloneKey() { return QStringLiteral("window/studiesAlone"); }
 
 }  // namespace
 
-// With two options, a second try would give the answer away before the run shows it.
-bool leadsToSecondTry(const Question& question, std::size_t option) {
-    return option != question.right && !question.hint.empty() && question.choices.size() > 2;
-}
-
 StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell), m_poll(poll) {
     const auto isOn = [&shell] { return shell.mode.state().wantsToStudy; };
     shell.actions.add(
@@ -46,9 +41,13 @@ StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell)
                       });
     shell.part<RunActions>().addGate([this] { return mayContinue(); });
     connect(&poll, &Poll::changed, this, &StudyMode::followPoll);
+    connect(&shell.documents, &Documents::opened, this, [this] {
+        m_spent.clear();
+        m_repeated = nullptr;
+    });
     connect(&shell, &Shell::restoringSettings, this, [this, isOn] {
         const QString key = studiesAloneKey();
-        setOn(QSettings().value(key).toBool());
+        setOn(QSettings().value(key, isOn()).toBool());  // A link on the command line may have turned it on.
         connect(&m_shell.mode, &WindowMode::changed, this, [key, isOn, saved = isOn()]() mutable {
             if (std::exchange(saved, isOn()) != isOn()) QSettings().setValue(key, isOn());
         });
@@ -62,9 +61,17 @@ void StudyMode::setOn(bool on) { m_shell.mode.set(&WindowState::wantsToStudy, on
 void StudyMode::setOnUnlessChosen() { setOn(QSettings().value(studiesAloneKey(), true).toBool()); }
 
 void StudyMode::followPoll() {
-    if (m_poll.question() && m_poll.round() != m_attempt.round)
-        m_attempt = {m_poll.round(), m_poll.question(), m_poll.question() != m_attempt.question};
+    if (m_poll.question() && m_poll.round() != m_attempt.round) m_attempt = {m_poll.round()};
+    if (m_poll.isRevealed() && !m_shell.isOpening()) m_spent.insert(m_poll.question()->text);
 }
+
+// With two options, a second try would give the answer away before the run shows it.
+bool StudyMode::leadsToSecondTry(std::size_t option) const {
+    const Question& question = *m_poll.question();
+    return option != question.right && !question.hint.empty() && question.choices.size() > 2 && !m_poll.ofProblem();
+}
+
+bool StudyMode::hasEarlyVerdict() const { return m_poll.ofProblem() && firstChoice(); }
 
 std::optional<std::size_t> StudyMode::firstChoice() const {
     return isAlone() && m_poll.question() ? m_attempt.first : std::nullopt;
@@ -79,16 +86,25 @@ bool StudyMode::hasRepeated() const {
     return isAlone() && m_repeated && m_poll.isRevealed() && m_poll.question()->text == m_repeated->text;
 }
 
-void StudyMode::choose(std::size_t option) {
+void StudyMode::record(std::size_t option) {
     const Question& question = *m_poll.question();
-    const bool isFirst = !m_attempt.first, right = option == question.right;
-    (isFirst ? m_attempt.first : m_attempt.second) = option;
-    if (isFirst && m_attempt.counts) {
-        if (m_poll.isOfClaim()) emit claimJudged(option);
-        else if (!m_mark(right)) StudyRecord::note(question.text, right, QDate::currentDate());
-        emit recordChanged();
+    const bool isRight = option == question.right;
+    if (m_poll.isOfClaim()) {
+        emit claimJudged(option);
+    } else if (const Problem::Asked* asked = m_poll.ofProblem()) {
+        StudyRecord::noteProblem(*m_poll.problem(), static_cast<int>(asked - m_poll.problem()->questions.data()),
+                                 isRight);
+    } else {
+        StudyRecord::note(question.text, isRight, m_repeated && m_repeated->text == question.text);
     }
-    const bool hintsFirst = isFirst && leadsToSecondTry(question, option);
+    emit recordChanged();
+}
+
+void StudyMode::choose(std::size_t option) {
+    const bool isFirst = !m_attempt.first;
+    (isFirst ? m_attempt.first : m_attempt.second) = option;
+    if (m_spent.insert(m_poll.question()->text).second) record(option);
+    const bool hintsFirst = isFirst && leadsToSecondTry(option);
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
     m_attempt.settled = !hintsFirst;
     if (m_attempt.settled) m_shell.part<RunActions>().goOn();
@@ -103,6 +119,8 @@ bool StudyMode::isWatching() const {
 bool StudyMode::mayContinue() {
     // A student who answers and then presses Next wants to see the run, which the answer has already started.
     // A newcomer's motion is short and cannot be skipped, because a press that came too late would pass the answer.
+    // A problem has given its verdict, so Next ends the run.
+    if (hasEarlyVerdict() && m_shell.progress().playing) return true;
     const bool maySkip = m_attempt.wasToldToWatch && !m_shell.part<RunActions>().playsToCaptions();
     if (isWatching() && (!maySkip || m_shell.bench.feed.waits())) {
         m_attempt.wasToldToWatch = true;
@@ -130,8 +148,9 @@ QString StudyMode::words() const {
 
 void StudyMode::study(const CourseLesson& lesson, const CourseLesson::Asked* question) {
     setOn(true);
+    if (!m_shell.documents.open(lesson.path)) return;
     m_repeated = question;
-    if (m_shell.documents.open(lesson.path)) m_shell.bench.client.ask(SeekToCaption{question ? question->place : 1});
+    m_shell.bench.client.ask(SeekToCaption{question ? question->place : 1});
 }
 
 }  // namespace zab

@@ -6,17 +6,13 @@
 
 #include <QObject>
 
-#include <functional>
 #include <optional>
+#include <set>
 
 namespace zab {
 
 class Poll;
 class Shell;
-struct Question;
-
-/// Whether a student who chooses this option first is told so, and gets the hint.
-bool leadsToSecondTry(const Question& question, std::size_t option);
 
 class StudyMode : public QObject {
     Q_OBJECT
@@ -29,8 +25,10 @@ public:
     /// Turns study mode on, unless the user has turned it off before.
     void setOnUnlessChosen();
     void choose(std::size_t option);
-    /// `mark` learns whether each first answer was right. If it returns true, it has recorded the answer itself.
-    void setMarker(std::function<bool(bool)> mark) { m_mark = std::move(mark); }
+    /// Whether a student who chooses this option first is told so, and gets the hint.
+    bool leadsToSecondTry(std::size_t option) const;
+    /// The student has answered a problem, which gives its verdict before the run has played.
+    bool hasEarlyVerdict() const;
     /// Returns the student's first choice at the current question.
     std::optional<std::size_t> firstChoice() const;
     /// 1 for the first choice, 2 for another one after the hint, else 0.
@@ -52,12 +50,11 @@ private:
     bool isWatching() const;
     bool mayContinue();
     void followPoll();
+    void record(std::size_t option);
 
     /// What has happened at the question of this round of the poll.
     struct Attempt {
         quint64 round = 0;
-        const Question* question = nullptr;
-        bool counts = true;  ///< An attempt does not count once the student has seen the answer.
         std::optional<std::size_t> first{}, second{};
         bool hinted = false, reminded = false, settled = false, wasToldToWatch = false;
     };
@@ -66,7 +63,8 @@ private:
     Poll& m_poll;
     const CourseLesson::Asked* m_repeated = nullptr;
     Attempt m_attempt;
-    std::function<bool(bool)> m_mark;
+    /// These questions of the document no longer count, because the student has answered them or seen their answers.
+    std::set<std::string> m_spent;
 };
 
 }  // namespace zab

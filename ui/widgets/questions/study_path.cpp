@@ -23,13 +23,16 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Pract
                        .menu = {"lessons.start", 1}},
                       [this] { resume(secondHour()); });
     shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
+    // One press too many must not take the last page away.
+    shell.part<RunActions>().addGate([&shell] { return !shell.mode.layout().pathEnd; });
     connect(&shell.documents, &Documents::opened, this,
             [this] { m_hasTakenPath = StudyRecord::isFinished(firstHour()); });
+    connect(&practice, &Practice::roundEnded, this, [this] { showEnd(nullptr); });
     connect(&shell, &Shell::refreshed, this, &StudyPath::followRun);
 }
 
 void StudyPath::resume(const Plan& path) {
-    if (StudyRecord::isFinished(path)) showEnd(path);
+    if (StudyRecord::isFinished(path)) showEnd(&path);
     else open(path, StudyRecord::place(path).value_or(StudyRecord::Place()));
 }
 
@@ -37,30 +40,7 @@ void StudyPath::open(const Plan& path, StudyRecord::Place place) {
     m_lessons.setPlan(&path);
     m_study.setOnUnlessChosen();
     m_noted.reset();
-    m_retries.clear();
     m_lessons.openInPlan(*path.stops().at(place.stop), place.caption);
-}
-
-void StudyPath::retryMissed(const Plan& path) {
-    m_lessons.setPlan(&path);
-    m_retries = StudyRecord::wrongOn(path);
-    retry(0);
-}
-
-void StudyPath::retry(std::size_t index) {
-    m_retried = index;
-    if (index < m_retries.size()) m_study.study(*m_retries[index].lesson, m_retries[index].question);
-    else showEnd(*m_lessons.path());
-}
-
-bool StudyPath::isRetrying() const {
-    const std::optional<std::size_t> stop = shownStop();
-    return stop && m_retried < m_retries.size() && m_lessons.path()->stops()[*stop] == m_retries[m_retried].lesson;
-}
-
-QString StudyPath::placeText(std::size_t stop) const {
-    if (isRetrying()) return tr("Question %1 of %2").arg(m_retried + 1).arg(m_retries.size());
-    return tr("%1 of %2").arg(stop + 1).arg(m_lessons.path()->stops().size());
 }
 
 void StudyPath::rejoin() {
@@ -101,9 +81,11 @@ void StudyPath::followRun() {
     const bool isProblem = m_practice.hasProblem() && told.id == BranchInfo::kLesson;
     // The other lessons would otherwise bring all the controls at once.
     const bool followsPath = lesson && told.id == BranchInfo::kLesson && m_hasTakenPath && m_study.isAlone();
-    m_shell.mode.set(&WindowState::isOnPath, stopOf(told) || isProblem || followsPath);
+    m_shell.mode.set(&WindowState::isOnPath, stopOf(told) || isProblem || followsPath || m_practice.isInRound());
+    m_shell.mode.set(&WindowState::isProblem, isProblem);
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
-    m_shell.frame.setPlace(stop ? placeText(*stop) : m_practice.placeText());
+    m_shell.frame.setPlace(stop ? tr("%1 of %2").arg(*stop + 1).arg(m_lessons.path()->stops().size())
+                                : m_practice.placeText());
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
@@ -121,18 +103,15 @@ void StudyPath::followRun() {
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.
 bool StudyPath::leaveEndedLesson() {
     if (m_shell.bench.feed.waits()) return false;
-    if (isRetrying() && m_study.hasRepeated()) {
-        retry(m_retried + 1);
-        return true;
-    }
-    if (m_practice.leaveEndedProblem()) return true;
+    if (m_practice.leaveEndedTask()) return true;
     if (!m_lessons.endedLesson()) return false;
     if (m_shell.mode.state().isPresenting() && !m_lessons.plan()) return false;
     if (m_shell.mode.state().isRunOfGuide) return false;
     if (const std::optional<std::size_t> stop = shownStop()) {
         const Plan& path = *m_lessons.path();
-        m_practice.give(m_study.isAlone() ? exercisesAfter(path, *stop) : std::vector<Exercise>(),
-                        [this, &path, stop] { leaveStop(path, *stop); });
+        const std::vector<Exercise> exercises =
+            m_study.isAlone() ? exercisesAfter(path, *stop) : std::vector<Exercise>();
+        m_practice.give({exercises.begin(), exercises.end()}, [this, &path, stop] { leaveStop(path, *stop); });
         return true;
     }
     const CourseLesson* next = m_lessons.following();
@@ -145,12 +124,11 @@ void StudyPath::leaveStop(const Plan& path, std::size_t stop) {
     const std::vector<const CourseLesson*> stops = path.stops();
     if (stop + 1 < stops.size()) return m_lessons.openInPlan(*stops[stop + 1]);
     StudyRecord::notePlace(path, {stops.size()});
-    showEnd(path);
+    showEnd(&path);
 }
 
-void StudyPath::showEnd(const Plan& path) {
-    m_ended = &path;
-    m_retries.clear();
+void StudyPath::showEnd(const Plan* path) {
+    m_ended = path;
     m_shell.mode.set(&WindowState::isGuide, false);
     // Home first, because followRun() takes the page back while a run is shown.
     m_shell.mode.set(&WindowState::isHome, true);

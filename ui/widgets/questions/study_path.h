@@ -23,10 +23,8 @@ public:
     /// Opens the place at which the student left off.
     void resume(const Plan& path);
     void open(const Plan& path, StudyRecord::Place place);
-    /// Asks the path's missed questions again, one after the other, and then returns to its last page.
-    void retryMissed(const Plan& path);
-    /// The path whose last page is shown, or was shown last.
-    const Plan& endedPath() const { return *m_ended; }
+    /// The path whose last page is shown, or was shown last. It is nullptr if that page ends a round of practice.
+    const Plan* endedPath() const { return m_ended; }
     /// The journal stores a lesson but not its plan. If the run being opened is the student's current stop, its
     /// path resumes there.
     void rejoinIfAtStop() { m_mayRejoin = true; }
@@ -39,10 +37,7 @@ private:
     void followRun();
     bool leaveEndedLesson();
     void leaveStop(const Plan& path, std::size_t stop);
-    bool isRetrying() const;
-    void retry(std::size_t index);
-    QString placeText(std::size_t stop) const;
-    void showEnd(const Plan& path);
+    void showEnd(const Plan* path);
 
     Shell& m_shell;
     LessonMenus& m_lessons;
@@ -50,8 +45,6 @@ private:
     Practice& m_practice;
     std::optional<StudyRecord::Place> m_noted;
     const Plan* m_ended = &firstHour();
-    std::vector<StudyRecord::Item> m_retries;
-    std::size_t m_retried = 0;  ///< This is the index of the question that is open.
     bool m_mayRejoin = false;
     bool m_hasTakenPath = false;  ///< The student had finished the first hour when the lesson was opened.
 };

@@ -26,6 +26,7 @@ struct WindowState {
     bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
     bool isOnPath = false;           ///< The lesson is a stop of the two hours, a problem, or what follows them.
+    bool isProblem = false;          ///< The lesson is a problem.
     bool isStory = false;            ///< The lesson is a story, on a path or not.
     bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting
@@ -48,6 +49,8 @@ struct WindowState {
     bool studies() const { return wantsToStudy && !presents && !hasPresenterView && !hasPhones; }
     /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
     bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
+    /// A lesson's motion leads to what a newcomer has to see, but a problem has given its verdict before it.
+    bool mustWatch() const { return (isOnPath || isStory) && !showsEverything() && !isProblem; }
     /// Such a story has no buttons for Why? and Try it, so that each of its screens asks for only one thing.
     bool isPlainStory() const { return isStory && !showsEverything(); }
     bool operator==(const WindowState&) const = default;

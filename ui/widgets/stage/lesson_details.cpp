@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/lesson_details.h"
 
+#include "engine/simulator/lab/detail.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/shell/term_message.h"
 #include "ui/widgets/stage/stage_controller.h"
@@ -45,7 +46,11 @@ void addShowEverything(Shell& shell) {
 
 void showLessonDetails(const Shell& shell, StageView& stage) {
     const Progress& progress = shell.progress();
-    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.details);
+    // The labels that a problem leaves out would answer its questions.
+    const bool keepsSecret =
+        shell.mode.state().isProblem && progress.beat < progress.beats && !progress.details.has(Detail::Roles);
+    stage.set(&StageOptions::details,
+              shell.mode.state().showsEverything() && !keepsSecret ? ShownDetails() : progress.details);
     stage.set(&StageOptions::isQuiet, shell.mode.layout().isQuiet);
     const Command* invited = progress.invites && progress.nextClick ? &*progress.nextClick : nullptr;
     const Command* shown = stage.options().invited.get();

@@ -120,6 +120,7 @@ private:
         return {yesOrNo(2 * voters(side) > voters(all)),
                 {{"most of the reachable servers suffice", "Yes"},
                  {"most of the running servers suffice", yesOrNo(2 * voters(side) > voters(running))},
+                 {"writes end with the leader", yesOrNo(2 * voters(side) > voters(all) && side.contains(leader()))},
                  {"observers count", yesOrNo(2 * side.size() > all.size())}}};
     }
 
@@ -161,9 +162,11 @@ private:
         const auto priceOn = [this](const QString& server) {
             return "A price of " + firstIn(onCard(server), R"(\b(\d0)\b)");
         };
-        const QString fresh = priceOn(leader());
-        return {m_question.contains("C2 sends") ? fresh : priceOn(firstIn(m_question, R"(S\d)")),
-                {{"reads are fresh", fresh}}};
+        const QString fresh = priceOn(leader()), own = priceOn(firstIn(m_question, R"(S\d)"));
+        return {m_question.contains("C2 sends") ? fresh : own,
+                {{"reads are fresh", fresh},
+                 {"one sync is for all", m_question.contains("sync") ? fresh : own},
+                 {"a sync changes nothing", own}}};
     }
 
     /// An ordinary watch fires once.
@@ -171,10 +174,13 @@ private:
         const QStringList words{"Never", "Once", "Twice", "Three times", "Four times"};
         int fired = 0, changes = 0;
         bool isSet = false, wasSet = false;
-        for (const QString& step : firstIn(m_question, R"(: ([^.]*))").split(" → ")) {
-            if (step == u"watch") isSet = wasSet = true;
-            if (step == u"set" && wasSet) ++changes;
-            if (step == u"set" && std::exchange(isSet, false)) ++fired;
+        QMap<int, QString> steps;
+        for (const QString& label : labelsIn({{}, m_scene.size}))
+            if (const int number = firstIn(label, R"(^(\d)\. C\d)").toInt(); number > 0) steps.insert(number, label);
+        for (const QString& step : steps) {
+            if (step.contains("watches")) isSet = wasSet = true;
+            if (step.contains("changes") && wasSet) ++changes;
+            if (step.contains("changes") && std::exchange(isSet, false)) ++fired;
         }
         return {words.value(fired), {{"every change is reported", words.value(changes, words.last())}}};
     }
@@ -195,19 +201,22 @@ private:
         return {line.value(0)};
     }
 
-    /// DIFF if the leader has the server's last write. If not, TRUNC, or SNAP if the leader has a later epoch.
+    /// SNAP if it is too far behind. DIFF if the leader has the server's last write. If not, TRUNC, or SNAP if the
+    /// leader has a later epoch.
     Solution catchingUp() const {
         const QString server = firstIn(m_question, R"(S\d)");
         const Number last = lastOf(server);
         const QList<Number> leaders = logOf(leader());
-        if (logOf(server).isEmpty()) return {"SNAP", {{"SNAP is only for servers that are far behind", "SNAP"}}};
         const bool isKnown =
             std::ranges::any_of(leaders, [&](Number one) { return one.first == last.first && one >= last; });
-        const bool isFar = isKnown && std::ranges::count_if(leaders, [&](Number one) { return one > last; }) > 2;
+        const bool isFar = lastOf(leader()).second > firstIn(m_question, R"(last (\d+) writes)").toInt();
         const QString usual = isKnown ? "DIFF" : "TRUNC";
         const bool crossesEpochs = !isKnown && lastOf(leader()).first > last.first;
-        return {crossesEpochs ? "SNAP" : usual,
-                {{"SNAP is only for servers that are far behind", isFar ? "SNAP" : usual}}};
+        const QString byEpochs = crossesEpochs ? "SNAP" : usual;
+        return {isFar ? "SNAP" : byEpochs,
+                {{"SNAP is only for servers that are far behind", isFar ? "SNAP" : usual},
+                 {"a DIFF can be of any length", byEpochs},
+                 {"whoever has missed writes needs a SNAP", isKnown ? "SNAP" : byEpochs}}};
     }
 
     /// Votes from older rounds are ignored. Otherwise the epoch decides, then the zxid, then myid.
@@ -220,6 +229,8 @@ private:
         const bool isIgnored = rounds[1] < rounds[0];
         return {isIgnored ? two[0] : bestOf(two, zxidOf),
                 {{"an old round counts", bestOf(two, zxidOf)},
+                 {"a server never changes its vote", two[0]},
+                 {"a server takes any vote", two[1]},
                  {"the id comes first", isIgnored ? two[0] : std::ranges::max(two)}}};
     }
 
@@ -241,7 +252,10 @@ private:
         const bool isOver = m_question.contains("closes") || (m_question.contains("stays down") &&
                                                               firstIn(m_question, R"((\d+) s later)").toInt() >
                                                                   firstIn(m_question, R"(timeout is (\d+))").toInt());
-        return {yesOrNo(!isOver), {{"it goes with the connection", "No"}}};
+        return {yesOrNo(!isOver),
+                {{"it goes with the connection", "No"},
+                 {"it goes with its server", yesOrNo(!isOver && !m_question.contains("which crashes"))},
+                 {"a close waits for the timeout", yesOrNo(!isOver || m_question.contains("closes"))}}};
     }
 
     const StageScene& m_scene;

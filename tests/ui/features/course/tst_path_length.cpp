@@ -85,7 +85,7 @@ private slots:
                 rest += secondsAtRest(script) / 60;
                 motion += secondsOfMotion(script) / 60;
                 if (const std::optional<Exercise> exercise = exerciseOf(*stop)) {
-                    const Script problem = problemScript({exercise->skill, 1, exercise->isBasic});
+                    const Script problem = scriptOfProblem(problemOf({exercise->skill, 1}, english));
                     rest += secondsAtRest(problem) / 60;
                     motion += secondsOfMotion(problem) / 60;
                 }

@@ -203,7 +203,8 @@ private slots:
         const auto* map = m_window->findChild<StudyMap*>();
         QVERIFY(
             map->findChild<QLabel*>()->text().contains("study guide · Correct: 1. Incorrect: 2. Not asked yet: 47."));
-        map->findChild<QAbstractButton*>("claimsAgain")->click();
+        m_window->findChild<StudyMap*>()->reject();
+        trigger("guide.retry");
         QCOMPARE(m_page->chosen()->id, "read-local");
         QVERIFY(!answer().contains("This claim is right."));
         pageButton("guess0")->click();

@@ -166,7 +166,7 @@ private slots:
         m_window->client().playScript();
         rest();
         click("home");
-        QVERIFY(!button("continue"));
+        QVERIFY(!button("start"));
         for (const char* lesson : {"lesson.1", "lesson.16"}) {
             trigger(lesson);
             while (progress().beat < progress().beats) {
@@ -175,7 +175,8 @@ private slots:
             }
         }
         click("home");
-        QCOMPARE(button("continue")->text(), "Continue with lesson 2");
+        QCOMPARE(button("path")->text(), "Next: lesson 2");
+        QVERIFY(button("start") && !button("lesson.0"));
         QCOMPARE(button("done")->text(), "2 of 20 seen");
         click("done");
         QVERIFY(m_window->findChild<StudyMap*>());

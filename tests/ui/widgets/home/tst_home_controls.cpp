@@ -47,7 +47,7 @@ private slots:
         makeWindow();
         trigger("home");
         QVERIFY(button("topic1")->accessibleDescription().startsWith("1 of "));
-        click("continue");
+        click("path");
         expectOpen(courseLessons().at(1).path);
         trigger("lesson.next");
         expectOpen(courseLessons().at(2).path);
@@ -106,10 +106,9 @@ private slots:
 
     void theProgressIsSummedUpSavedAndRetried() {
         const CourseLesson& fifth = courseLessons().at(4);
-        const QDate day(2026, 3, 2);
-        StudyRecord::note(courseLessons().front().questions.front().text, true, day);
-        StudyRecord::note(fifth.questions.at(0).text, true, day);
-        StudyRecord::note(fifth.questions.at(1).text, false, day);
+        StudyRecord::note(courseLessons().front().questions.front().text, true);
+        StudyRecord::note(fifth.questions.at(0).text, true);
+        StudyRecord::note(fifth.questions.at(1).text, false);
         const QString path = m_folder.filePath("mine.zabprogress");
         trigger("study.progress");
         QVERIFY(labelsOf(dialog()).join('\n').contains("Questions in lessons · Correct: 2. Incorrect: 1."));
@@ -120,8 +119,7 @@ private slots:
         chooseFile(path);
         StudyRecord::erase();
         QVERIFY(shell().documents.openAll({path}));
-        trigger("study.progress");
-        answerDialog("Retry missed questions");
+        trigger("study.retry");
         expectOpen(fifth.path);
         QCOMPARE(progress().asking.value().question->text, fifth.questions.at(1).text);
     }

@@ -155,6 +155,7 @@ protected:
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
         QSettings().clear();
+        QSettings().setValue("practice/draw", 1);  // Otherwise each run would draw other problems.
     }
 
 private:

@@ -8,6 +8,9 @@
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/share_codes.h"
+#include "ui/widgets/inspect/details_panel.h"
+
+#include <QTextBrowser>
 
 using namespace zab;
 
@@ -16,10 +19,24 @@ class TestPractice : public PathWindow {
 
     const Question& question() const { return *poll().question(); }
     void choose(std::size_t option) { press(static_cast<Qt::Key>(Qt::Key_1 + option)); }
-    void miss() {
-        const std::size_t right = question().right;
-        choose(right == 0 ? 1 : 0);
-        if (!poll().isRevealed()) choose(right);
+    void miss() { choose(question().right == 0 ? 1 : 0); }
+    QString why() {
+        trigger("question.why");
+        auto& details = part<DetailsPanel>();
+        return fastForwardUntil([&] { return !details.findChild<AnswerPage*>()->isWaiting(); })
+                   ? details.findChild<QTextBrowser*>()->toPlainText()
+                   : QString();
+    }
+    /// Answers everything right until a page comes, and returns the documents on the way.
+    QStringList finishRound() {
+        QStringList documents;
+        for (; !state().isHome && documents.size() < 20; press(Qt::Key_Right)) {
+            if (documents.isEmpty() || documents.back() != lesson()) documents << lesson();
+            for (choose(question().right); isAtProblem() && progress().beat < progress().beats;
+                 choose(question().right))
+                press(Qt::Key_Right);
+        }
+        return documents;
     }
     void goToProblem() {
         playAtFullSpeed();
@@ -38,7 +55,7 @@ class TestPractice : public PathWindow {
         for (const ShapeGroup& thing : stage().scene().things) {
             const HitTarget& is = thing.target;
             if ((is.kind == HitKind::Server && toString(is.server) == name) ||
-                (is.kind == HitKind::RecipePart && toString(is.client) == name) ||
+                (is.kind == HitKind::Client && toString(is.client) == name) ||
                 (is.kind == HitKind::LogCell && toString(is.zxid) == name))
                 return is;
         }
@@ -48,7 +65,10 @@ class TestPractice : public PathWindow {
 
 private slots:
     void init() { useFreshSettings(); }
-    void cleanup() { dropWindow(); }
+    void cleanup() {
+        dropWindow();
+        StudyRecord::setToday({});
+    }
 
     void aStopEndsWithAProblemThatCanBeSkipped() {
         beginAt("08-committed-survives.lab");
@@ -57,7 +77,7 @@ private slots:
         QCOMPARE(StudyRecord::place(firstHour())->stop, 6U);
         click("problem.skip");
         QCOMPARE(lesson(), "11-old-reads.lab");
-        QCOMPARE(StudyRecord::levelOf(Skill::Election).answerNumber, 0);
+        QVERIFY(!levelOf(Skill::Election).isBegun);
     }
 
     void aMissedSkillReturnsTwoStopsLaterWithOtherNumbers() {
@@ -65,7 +85,7 @@ private slots:
         goToProblem();
         const QString missed = lesson();
         miss();
-        QVERIFY(poll().isRevealed() && StudyRecord::levelOf(Skill::Election).isMissed());
+        QVERIFY(poll().isRevealed() && levelOf(Skill::Election).isMissed());
         press(Qt::Key_Right);
         QStringList problems;
         for (const char* stop : {"11-old-reads.lab", "14-watch-once.lab"}) {
@@ -74,7 +94,7 @@ private slots:
         }
         QCOMPARE(problems.size(), 3);
         QVERIFY(problems.last().contains("election") && problems.last() != missed);
-        QCOMPARE(StudyRecord::levelOf(Skill::Election).streak, 1);
+        QCOMPARE(levelOf(Skill::Election).casesInARow, 1);
     }
 
     void aClickOnTheThingAnswersAndDoesNothingElse_data() {
@@ -107,64 +127,216 @@ private slots:
         for (const Skill skill : allSkills()) {
             trigger("problem." + std::string(skillId(skill)));
             walk();
-            QCOMPARE(StudyRecord::levelOf(skill).streak, 1);
+            QCOMPARE(levelOf(skill).casesInARow, 1);
         }
     }
 
-    void threeInARowSolveASkill() {
+    void theVerdictComesAtOnceAndNextEndsTheRun() {
+        for (const bool isRight : {true, false}) {
+            openLink("#problem=watch&seed=4");
+            run().setPacing({Pacing::Mode::VirtualTime, 0.001});
+            const std::size_t right = question().right, option = isRight ? right : 4;
+            action("question.option" + std::to_string(option + 1)).trigger();
+            QVERIFY2(message("question").startsWith(isRight ? "Correct." : "Not quite. The change in step"),
+                     qPrintable(message("question")));
+            QVERIFY(!poll().isRevealed() &&
+                    tile(static_cast<int>(right) + 1).accessibleDescription().startsWith("correct"));
+            QVERIFY(
+                QTest::qWaitFor([this] { return progress().playing && !m_window->feed().waits(); }, tests::kHangMs));
+            trigger("run.next");
+            QVERIFY(poll().isRevealed() && lesson() == u"problem-watch-4.lab");
+            QCOMPARE(pictureTexts().filter(QRegularExpression("^notification")).size(), static_cast<qsizetype>(right));
+            dropWindow();
+        }
+    }
+
+    void aMissIsAnsweredAndWhyGivesTheReason_data() {
+        QTest::addColumn<QString>("link");
+        for (const Skill skill : allSkills())
+            for (int seed = 1; seed <= casesOf(skill); ++seed)
+                QTest::addRow("%s %d", skillId(skill).data(), seed)
+                    << QString("#problem=%1&seed=%2").arg(skillId(skill).data()).arg(seed);
+    }
+    void aMissIsAnsweredAndWhyGivesTheReason() {
+        const QFETCH(QString, link);
+        openLink(link);
+        for (const Problem::Asked& asked : Problem(*poll().problem()).questions) {
+            if (poll().isRevealed()) press(Qt::Key_Right);
+            miss();
+            QCOMPARE(message("question").toStdString(), "Not quite. " + asked.rebuttals.at(asked.right == 0 ? 1 : 0));
+            expectNone(tests::faultsOf(stage().scene(), m_look.theme()));
+            const QString reason = why();
+            if (qEnvironmentVariableIsSet("ZAB_SHOW"))
+                qInfo().noquote() << QString::fromStdString(asked.text) << caption() << message("question") << reason;
+            const Answer* answer = part<DetailsPanel>().findChild<AnswerPage*>()->shown();
+            QVERIFY2(asked.why ? answer && !answer->isGeneric() : reason.contains(caption()), qPrintable(reason));
+        }
+    }
+
+    void anAnswerKeepsTheLogsThatItSpeaksOf() {
+        openLink("#problem=catching-up&seed=1");
+        miss();
+        QVERIFY(pictureTexts().contains("had " + QRegularExpression(R"(\d\.\d+)").match(caption()).captured()));
+    }
+
+    void aSecondMissOffersTheLesson() {
+        openLink("#problem=read&seed=1");
+        miss();
+        QVERIFY(shell().messages.find("question")->offers.empty());
+        press(Qt::Key_Right);
+        miss();
+        clickText("Open the lesson");
+        QCOMPARE(lesson(), "11-old-reads.lab");
+    }
+
+    void replayingChangesNoScore() {
+        openLink("#problem=lock&seed=1");
+        for (int times = 0; times < 2; ++times) {
+            choose(question().right);
+            press(Qt::Key_Right);
+            press(Qt::Key_Home);
+            while (!poll().takesVotes()) press(Qt::Key_Right);
+        }
+        QCOMPARE(levelOf(Skill::Lock).casesInARow, 0);
+        choose(question().right);
+        press(Qt::Key_Right);
+        miss();
+        const QByteArray missed = StudyRecord::toFile();
+        QVERIFY(levelOf(Skill::Lock).isMissed() && part<ShareCodes>().open("#problem=lock&seed=1"));
+        rest();
+        walk();
+        QCOMPARE(StudyRecord::toFile(), missed);
+    }
+
+    void anAnswerAfterStartingOverCounts() {
+        openLink("#problem=quorum&seed=1");
+        press(Qt::Key_Home);
+        while (!poll().takesVotes()) press(Qt::Key_Right);
+        miss();
+        QVERIFY(levelOf(Skill::Quorum).isMissed());
+    }
+
+    void aSkillFromTheMenuIsStudiedAlone() {
+        makeWindow();
+        trigger("problem.quorum");
+        miss();
+        QVERIFY(message("question").startsWith("Not quite."));
+        trigger("study.review");
+        QVERIFY(poll().isRevealed());
+        StudyRecord::setToday(QDate::currentDate().addDays(1));
+        trigger("study.review");
+        QVERIFY(poll().takesVotes() && lesson().contains("quorum"));
+    }
+
+    void showingEverythingDoesNotShowTheAnswer() {
+        openLink("#problem=lock&seed=2");
+        shell().mode.set(&WindowState::wantsEverything, true);
+        rest();
+        QVERIFY(!pictureTexts().contains("HOLDS IT") && !shell().mode.layout().isQuiet);
+        for (int questions = 0; questions < 2; ++questions) {
+            if (poll().isRevealed()) press(Qt::Key_PageDown);
+            choose(question().right);
+        }
+        QVERIFY(pictureTexts().contains("HOLDS IT"));
+    }
+
+    void aLinkOnTheCommandLineIsStudiedAlone() {
+        openLink("#problem=quorum&seed=1");
+        emit shell().restoringSettings();
+        QVERIFY(state().studies());
+    }
+
+    void twoInstallationsDrawTheirOwnProblems() {
+        openLink("#problem=quorum");
+        QSet<QString> problems;
+        for (int i = 0; i < 3; ++i) {
+            QSettings().remove("practice");
+            trigger("problem.quorum");
+            problems << lesson();
+        }
+        QVERIFY(problems.size() > 1);
+    }
+
+    void allCasesInARowMasterASkill() {
         openLink("#problem=catching-up&seed=5");
         miss();
         walk();
-        for (int solved = 0; solved < StudyRecord::kStreakToSolve; ++solved) {
-            QCOMPARE(StudyRecord::levelOf(Skill::CatchingUp).streak, solved);
+        for (int solved = 0; solved < casesOf(Skill::CatchingUp); ++solved) {
+            QCOMPARE(levelOf(Skill::CatchingUp).casesInARow, solved);
             walk();
         }
         trigger("home");
-        QCOMPARE(homeLine("practice"), "Skills mastered (3 in a row): 1 of 11");
+        QCOMPARE(homeLine("practice"), "Mastered ●○○○○○○○○○○");
+        QCOMPARE(button("practice")->toolTip(), "Skills mastered: 1 of 11");
         trigger("study.progress");
         QCOMPARE(button("skill-catching-up")->text(), "Catching up: mastered ✓");
-        const QByteArray file = StudyRecord::toFile();
-        QVERIFY(!file.contains("\"right\""));  // A problem's question is never asked again, so it is not stored.
-        StudyRecord::erase();
-        QCOMPARE(StudyRecord::addFile(file), QString());
-        QVERIFY(StudyRecord::levelOf(Skill::CatchingUp).isSolved());
+        QVERIFY(!StudyRecord::toFile().contains("\"right\""));  // A problem's question is never asked again.
     }
 
-    void theLaterOfTwoFilesOfOneDayWins() {
-        std::vector<QByteArray> files;
-        for (int solved = 0; solved < StudyRecord::kStreakToSolve; ++solved) {
-            StudyRecord::noteProblem(Skill::Election, true, QDate(2027, 1, 4));
-            files.push_back(StudyRecord::toFile());
-        }
-        StudyRecord::erase();
-        for (const QByteArray& file : {files.front(), files.back(), files.front()})
-            QCOMPARE(StudyRecord::addFile(file), QString());
-        QVERIFY(StudyRecord::levelOf(Skill::Election).isSolved());
-    }
-
-    void practiceGivesTenWithTheWeakestFirstAndThenAChallenge() {
-        StudyRecord::noteProblem(Skill::Session, false, QDate::currentDate());
+    void aRoundEndsOnAPageWithWhatHasChanged() {
         makeWindow();
+        playAtFullSpeed();
         trigger("home");
         click("practice");
-        QStringList problems;
-        for (; !state().isHome && problems.size() < 20; walk()) problems << lesson();
-        QCOMPARE(problems.size(), 10);
-        QVERIFY(problems.first().contains("session"));
-        QCOMPARE(message("practice"), "You got 10 of 10 problems right on the first try.");
-        shell().messages.find("practice")->offers.front().run();
-        rest();
+        const QString missed = skillName(poll().problem()->name.skill);
+        miss();
+        if (progress().beat < progress().beats) trigger("problem.skip");
+        else press(Qt::Key_Right);
+        QCOMPARE(finishRound().size(), 9);
+        press(Qt::Key_Right);
+        QVERIFY(state().isPathEnd);
+        QCOMPARE(m_window->findChild<QLabel*>("pathHeading")->text(),
+                 "You got 9 of 10 right on the first try. Nothing else is due today.");
+        for (int i = 1; i <= 10; ++i) {
+            const QAbstractButton* card = button(qPrintable(QString("takeaway%1").arg(i)));
+            QVERIFY(card->accessibleDescription().startsWith(
+                card->text().startsWith(missed) ? "Missed" : "Kinds of problem solved in a row: 1 of"));
+        }
+        click("path.challenge");
         QVERIFY(progress().attempt.has_value());
     }
 
-    void practiceKeepsToWhatThePathHasTaught() {
-        StudyRecord::notePlace(firstHour(), {3, 1});
-        std::vector<Skill> recent;
-        for (int i = 0; i < 6; ++i) {
-            const Exercise next = weakestExercise(recent);
-            QVERIFY(next == (Exercise{Skill::Quorum, true}) || next == Exercise{Skill::Commit});
-            recent.push_back(next.skill);
+    void afterBothHoursEveryDayHasItsNextStep() {
+        const QDate start(2027, 3, 1);
+        StudyRecord::setToday(start);
+        for (const Plan& path : coursePaths()) StudyRecord::notePlace(path, {path.stops().size()});
+        Prng random;
+        for (const Skill skill : allSkills())
+            while (!levelOf(skill).isMastered()) {
+                const Problem problem = problemOf(nextProblem({skill}, random), english);
+                for (int i = 0; i < std::ssize(problem.questions); ++i) StudyRecord::noteProblem(problem, i, true);
+            }
+        StudyRecord::note(courseLessons().at(4).questions[0].text, false);
+        makeWindow();
+        playAtFullSpeed();
+        for (const int day : {0, 1, 2, 4, 11, 32, 33}) {
+            StudyRecord::setToday(start.addDays(day));
+            trigger("home");
+            if (day == 1 || day == 4 || day == 11 || day == 32) {
+                QCOMPARE(homeLine("path"), "11 skills, 1 question that you missed");
+                click("path");
+                QCOMPARE(finishRound().size(), 10);
+                click("path.onward");
+                QCOMPARE(finishRound().size(), 2);
+                trigger("home");
+            }
+            QCOMPARE(button("path")->text(), "Next: lesson 1");
         }
+        for (const CourseLesson& one : courseLessons()) StudyRecord::noteFinished(one);
+        emit part<StudyMode>().recordChanged();
+        click("path");
+        QVERIFY(progress().attempt.has_value());
+    }
+
+    void aBeginnerGetsNoProblemThatThePathHasNotTaught() {
+        beginAt("story-purpose.lab");
+        trigger("home");
+        click("practice");
+        QCOMPARE(lesson(), "story-purpose.lab");
+        trigger("problem.vote");
+        QCOMPARE(lesson(), "story-purpose.lab");
+        clickText("Try it anyway");
+        QVERIFY(isAtProblem());
     }
 
     void aRecoveredProblemIsStillOnThePath() {
@@ -206,7 +378,7 @@ private slots:
         QCOMPARE(poll().total(), 1);
         walk();
         QCOMPARE(lesson(), "11-old-reads.lab");
-        QCOMPARE(StudyRecord::levelOf(Skill::Election).answerNumber, 0);
+        QVERIFY(!levelOf(Skill::Election).isBegun);
     }
 
     void aDamagedLinkSaysWhy() {

@@ -31,7 +31,7 @@ private slots:
         beginAt("16-lock-chain.lab");
         walk();
         solveProblems();
-        QVERIFY(state().isPathEnd && !button("path.retry"));
+        QVERIFY(state().isPathEnd);
         tabTo("path.onward");
         press(Qt::Key_Space);
         QCOMPARE(lesson(), "story-zab.lab");
@@ -62,17 +62,17 @@ private slots:
         const std::vector<const CourseLesson*> stops = firstHour().stops();
         const std::vector<std::string> missed{stops[0]->questions[0].text, stops[0]->questions[1].text,
                                               stops[7]->questions[1].text};
-        for (const std::string& question : missed) StudyRecord::note(question, false, QDate::currentDate());
+        for (const std::string& question : missed) StudyRecord::note(question, false);
         openEndOfFirstHour();
-        click("path.retry");
+        trigger("study.retry");
         for (const std::string& question : missed) {
             QCOMPARE(caption().toStdString(), question);
             QVERIFY(shell().mode.layout().isQuiet);
             for (int presses = 0; presses < 10 && !poll().isRevealed(); ++presses) press(keyToGoOn());
             press(Qt::Key_Right);
         }
-        QVERIFY(state().isPathEnd && !button("path.retry"));
-        QVERIFY(StudyRecord::wrongOn(firstHour()).empty() && StudyRecord::isFinished(firstHour()));
+        QVERIFY(state().isPathEnd);
+        QVERIFY(StudyRecord::wrong().empty() && StudyRecord::isFinished(firstHour()));
     }
 
     void onlyStartAgainMakesAnHourUnfinished() {
@@ -99,10 +99,9 @@ private slots:
         finish(firstHour());
         beginAt("story-cap.lab");
         walk();
-        click("path.onward");
+        click("path.practice");
         QVERIFY(isAtProblem());
-        trigger("home");
-        click("path");
+        trigger("path.second");
         click("path.real");
         QCOMPARE(m_window->findChild<ManualWindow*>()->pageName(), "real-zookeeper.md");
     }

@@ -31,14 +31,17 @@ private slots:
         QSettings().clear();
         makeWindow();
     }
-    void cleanup() { dropWindow(); }
+    void cleanup() {
+        dropWindow();
+        StudyRecord::setToday({});
+    }
 
     void progressComesBackFromItsFile() {
         const CourseChallenge& challenge = courseChallenges().front();
         const std::string& question = courseLessons().front().questions.front().text;
         StudyRecord::noteWon(challenge, 3, "zab1:long");
         StudyRecord::noteFinished(courseLessons().back());
-        StudyRecord::note(question, true, QDate(2026, 3, 2));
+        StudyRecord::note(question, true);
         const QTemporaryDir folder;
         const QString path = folder.filePath("mine.zabprogress");
         const auto open = [&](const QByteArray& bytes) {
@@ -52,7 +55,9 @@ private slots:
             QVERIFY(StudyRecord::isEmpty() && message("document").startsWith("Cannot load"));
         }
         StudyRecord::noteWon(challenge, 2, "zab1:short");
-        StudyRecord::note(question, false, QDate(2026, 3, 1));
+        StudyRecord::setToday(QDate(2026, 3, 1));
+        StudyRecord::note(question, false);
+        StudyRecord::setToday({});
         open(file);
         QVERIFY(StudyRecord::isFinished(courseLessons().back()));
         QCOMPARE(StudyRecord::resultOf(question), StudyRecord::Result::Right);
@@ -127,21 +132,20 @@ private slots:
         }
     }
 
-    void whatWasWrongComesBackLater() {
+    void whatWasWrongComesBackOnTheNextDayAndNotByReplaying() {
         const CourseLesson& first = courseLessons().front();
-        study().study(first);
-        answerAll(0);
-        QVERIFY(StudyRecord::wrong(QDate::currentDate().addDays(-1)).empty());     // not at once,
-        QCOMPARE(StudyRecord::wrong(QDate::currentDate().addDays(1)).size(), 1U);  // but on another day
+        for (const int wrong : {0, -1}) {
+            study().study(first);
+            answerAll(wrong);
+            QVERIFY(StudyRecord::wrong().size() == 1 && StudyRecord::due().empty());
+        }
         QCOMPARE(offers(), QStringList{nextLesson(2)});
-        clickText(nextLesson(2));
-        QVERIFY(m_window->documents().name().startsWith("02"));
-        answerAll(-1);  // or after other questions
-        clickText("Retry a question from lesson 1");
-        QVERIFY(poll().takesVotes());
+        StudyRecord::setToday(QDate::currentDate().addDays(1));
+        trigger("home");
+        click("path");
         QCOMPARE(poll().question()->text, first.questions.front().text);
-        answerAll(-1);
-        QVERIFY(StudyRecord::wrong().empty());
+        press(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(poll().question()->right)));
+        QVERIFY(StudyRecord::wrong().empty() && StudyRecord::due().empty());
     }
 
     void aFinishedLessonIsMarkedUntilTheRecordIsDeleted() {
@@ -155,10 +159,10 @@ private slots:
         makeWindow();
         QVERIFY(isMarked(1) && !isMarked(2));
         trigger("home");
-        QCOMPARE(button("continue")->text(), "Continue with lesson 2");
+        QCOMPARE(button("path")->text(), "Next: lesson 2");
         trigger("study.progress");
         click("erase");
-        QVERIFY(!button("continue"));
+        QCOMPARE(button("path")->text(), "Start here: the first hour");
         QVERIFY(!isMarked(1));
     }
 
@@ -214,20 +218,10 @@ private slots:
         QCOMPARE(caption(), "Three serve.");
     }
 
-    void aRepeatLeadsOnToTheNextWrongAnswer() {
-        for (const int lesson : {0, 4})
-            StudyRecord::note(courseLessons().at(lesson).questions[0].text, false, QDate::currentDate());
-        study().study(courseLessons().front(), &courseLessons().front().questions[0]);
-        rest();
-        press(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(poll().question()->right)));
-        clickText("Retry a question from lesson 5");
-        QCOMPARE(poll().question()->text, courseLessons().at(4).questions[0].text);
-    }
-
     void theMapShowsTheRecordAndOneClickDeletesIt() {
         const CourseLesson& fifth = courseLessons().at(4);
-        StudyRecord::note(fifth.questions[0].text, true, QDate::currentDate());
-        StudyRecord::note(fifth.questions[1].text, false, QDate::currentDate());
+        StudyRecord::note(fifth.questions[0].text, true);
+        StudyRecord::note(fifth.questions[1].text, false);
         toTheQuestion();
         trigger("study.progress");
         const auto* idea = m_window->findChild<StudyMap*>()->findChild<QWidget*>("idea5");

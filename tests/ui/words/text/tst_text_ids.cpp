@@ -223,12 +223,15 @@ private slots:
         QVERIFY(QSettings().value("answers/lessons/first-election/ask2/right").toBool());
         QVERIFY(StudyRecord::isFinished(lessonWithId("lessons/no-answer")));
         QVERIFY(!StudyRecord::isFinished(lessonWithId("lessons/zxid")));
-        QVERIFY(StudyRecord::wrong(QDate(2026, 12, 26)).empty());
-        QCOMPARE(StudyRecord::wrong(QDate(2026, 12, 27)).size(), 1U);
+        StudyRecord::setToday(QDate(2026, 12, 26));
+        QVERIFY(StudyRecord::due().empty());
+        StudyRecord::setToday(QDate(2026, 12, 27));
+        QCOMPARE(StudyRecord::due().size(), 1U);
+        StudyRecord::setToday({});
         const QString question = QString::fromStdString(first.questions.at(1).text);
         QCOMPARE(TextIds(m_later.table, m_later.scripts).idsOf("New: " + question), TextIds::shipped().idsOf(question));
 
-        StudyRecord::note(first.questions.at(1).text, true, QDate(2026, 12, 27));
+        StudyRecord::note(first.questions.at(1).text, true);
         QVERIFY(StudyRecord::wrong().empty());
         StudyRecord::erase();
         QCOMPARE(StudyRecord::count(first, Right), 0);
