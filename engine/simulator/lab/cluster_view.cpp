@@ -149,6 +149,7 @@ ServerView serverView(const World& world, ServerId id, const EnsembleConfig& new
     });
     v.fsyncLatency = h.dataLogDir.fsync;
     if (const SimTime worst = std::max(h.dataLogDir.fsync, h.dataDir.fsync); worst > world.scenario().disk.fsync || worst >= kSlowDisk) v.slowDisk = worst;
+    v.clockPercent = h.clock.percent;
     v.dataDirFull = r.disk().dataDirFull;
     v.dataLogDirFull = r.disk().dataLogDirFull;
     const auto* learning = std::get_if<Learning>(&r.role());

@@ -137,6 +137,7 @@ struct ServerView {
     bool zooCfgDiffers = false;         ///< that file is another one than that of the ensemble
     SimTime fsyncLatency;
     SimTime slowDisk;                   ///< what an fsync takes, where that is unusually long; else 0
+    int clockPercent = 100;             ///< See SetClock.
     bool dataDirFull = false, dataLogDirFull = false;
     bool standsAtDisk = false;          ///< what it does as leader or learner waits for a file or for its log
     bool copied = false;                ///< somebody has taken a copy of its files ...

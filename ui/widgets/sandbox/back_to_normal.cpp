@@ -21,6 +21,7 @@ std::vector<Command> resetsOfServer(const ServerView& server, const ClusterView&
     if (server.slowDisk > server.fsyncLatency) resets.emplace_back(SetFsync{server.id, {}, {}, DiskPart::DataDir});
     if (server.pipeline.prepareTime.us > 0) resets.emplace_back(SetProcessorTime{server.id, Processor::Prepare, {}});
     if (server.pipeline.finalTime.us > 0) resets.emplace_back(SetProcessorTime{server.id, Processor::Final, {}});
+    if (server.clockPercent != SetClock().percent) resets.emplace_back(SetClock{server.id});
     std::vector<LinkView> links = view.links;
     std::erase_if(links, [&server](const LinkView& link) { return link.a != server.id && link.b != server.id; });
     const auto differs = [&normal](const LinkView& link) {

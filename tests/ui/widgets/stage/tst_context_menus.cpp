@@ -84,6 +84,10 @@ private slots:
         chooseFromMenu(clientCard(1), "More > Callback duration > 5");
         chooseFromMenu(clientCard(1), "Back to normal");
         QCOMPARE(client(1).callbackTime, SimTime());
+
+        perform("clock S3 50%");
+        expect(serverCard(3), "Back to normal", "clock S3 100%");
+        QVERIFY(!offersIt(serverCard(3)));
     }
 
     void aServersFilesAreChanged() {
