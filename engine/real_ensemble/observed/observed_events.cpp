@@ -98,9 +98,7 @@ bool endsStep(StepSize size, const Event& event) {
 
 const Event* lastStepOf(const Trace& trace, StepSize size) {
     constexpr EventId kRecent = 20'000;
-    for (EventId id = trace.size() - 1; trace.has(id) && trace.size() - id < kRecent; --id)
-        if (endsStep(size, trace.at(id))) return &trace.at(id);
-    return nullptr;
+    return trace.newest({.from = trace.size() - kRecent + 1}, [size](const Event& e) { return endsStep(size, e); });
 }
 
 }  // namespace zab::real

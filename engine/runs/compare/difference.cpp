@@ -159,11 +159,9 @@ void compareHardware(Differences& d, const TwoWorlds& worlds, ServerId s) {
 /// No state tells of a commit that has been lost.
 bool hasCommitted(const Trace& trace, Zxid zxid) {
     constexpr EventId kLookedAt = 20'000;
-    for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kLookedAt); --id) {
-        const Event& e = trace.at(id);
-        if (e.kind == EventKind::Committed && fields::Write{e}.zxid() <= zxid) return fields::Write{e}.zxid() == zxid;
-    }
-    return false;
+    const Event* commit = trace.newest({.kinds = {EventKind::Committed}, .from = trace.size() - kLookedAt},
+                                       [zxid](const Event& e) { return fields::Write{e}.zxid() <= zxid; });
+    return commit && fields::Write{*commit}.zxid() == zxid;
 }
 
 /// The other aspects are details, so a new difference in them is not worth reporting.

@@ -98,9 +98,7 @@ private:
             m_win.answers.push_back(found.front());
     }
     void askAboutEvent(const std::function<bool(const Event&)>& isIt) {
-        const Trace& trace = m_lab.trace();
-        for (EventId id = trace.size() - 1; id >= m_start && trace.has(id); --id)
-            if (isIt(trace.at(id))) return ask({.kind = Kind::Event, .event = id});
+        if (const Event* e = m_lab.trace().newest({.from = m_start}, isIt)) ask({.kind = Kind::Event, .event = e->id});
     }
 
     Win& m_win;

@@ -139,12 +139,9 @@ private:
         return {};
     }
 
-    template <class Fits>
-    const Event* newest(Fits fits) const {
+    const Event* newest(const std::function<bool(const Event&)>& fits) const {
         constexpr EventId kMostRead = 4096;
-        for (EventId id = m_trace.size() - 1; m_trace.has(id) && m_trace.size() - id <= kMostRead; --id)
-            if (fits(m_trace.at(id))) return &m_trace.at(id);
-        return nullptr;
+        return m_trace.newest({.from = m_trace.size() - kMostRead}, fits);
     }
 
     RecipeView& m_recipe;

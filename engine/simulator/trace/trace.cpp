@@ -167,6 +167,11 @@ EventId Trace::lastOf(ActorId actor, EventId before) const {
 }
 
 const Event* Trace::newest(const Search& search, const std::function<bool(const Event&)>& fits) const {
+    if (search.kinds.empty()) {
+        for (EventId id = std::min(search.before, m_size); id-- > std::max(search.from, firstKept());)
+            if ((search.actor == ActorId() || at(id).actor == search.actor) && (!fits || fits(at(id)))) return &at(id);
+        return nullptr;
+    }
     std::array<bool, static_cast<std::size_t>(EventKind::Count_)> isWanted{};
     for (const EventKind kind : search.kinds) isWanted[static_cast<std::size_t>(kind)] = true;
     const auto isIt = [&](const Event& e) {

@@ -90,9 +90,9 @@ public:
     std::vector<EventId> effects(EventId id, std::size_t most) const;
     /// The newest event before `before` that happened at that actor; kNoEvent if none is kept.
     EventId lastOf(ActorId actor, EventId before) const;
-    /// What newest() looks for. No actor means any.
+    /// What newest() looks for. No actor means any, and no kinds mean any event from firstKept() on.
     struct Search {
-        std::vector<EventKind> kinds;
+        std::vector<EventKind> kinds = {};
         ActorId actor = {};
         EventId before = INT64_MAX, from = 0;
     };

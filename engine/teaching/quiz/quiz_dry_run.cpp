@@ -103,10 +103,7 @@ bool DryRun::waitForReply(ClientId client, SimTime within) {
 }
 
 const Event* DryRun::newest(const std::function<bool(const Event&)>& isIt) const {
-    const Trace& trace = m_lab.trace();
-    for (EventId id = trace.size() - 1; id >= std::max(m_before.trace().size(), trace.firstKept()); --id)
-        if (isIt(trace.at(id))) return &trace.at(id);
-    return nullptr;
+    return m_lab.trace().newest({.from = m_before.trace().size()}, isIt);
 }
 
 bool DryRun::wasForwarded(ClientId client) const {

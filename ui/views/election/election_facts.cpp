@@ -151,10 +151,9 @@ std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& ser
 }
 
 std::optional<VoteView> firstVoteOf(const ViewInput& in, ServerId server) {
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
-        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server))
-            return voteOfEvent(e);
-    return std::nullopt;
+    const Event* first = in.trace.newest({.actor = server, .from = in.oldestEvent()},
+                                         [](const Event& e) { return e.rule == RuleId::RoundBegins; });
+    return first ? std::optional(voteOfEvent(*first)) : std::nullopt;
 }
 
 const ServerView* featuredVoter(const ViewInput& in) {

@@ -31,11 +31,9 @@ bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.
 
 /// nullptr if no client has asked for anything lately.
 const ServerView* serverAskedLast(const ViewInput& in) {
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        if (sendsRequest(e) || e.kind == EventKind::ClientConnected) return in.server(e.peer.server());
-    }
-    return nullptr;
+    const auto asks = [](const Event& e) { return sendsRequest(e) || e.kind == EventKind::ClientConnected; };
+    const Event* last = in.trace.newest({.from = in.oldestEvent()}, asks);
+    return last ? in.server(last->peer.server()) : nullptr;
 }
 
 bool synchronizesLearner(const ClusterView& cluster, const ServerView& leader) {

@@ -16,9 +16,7 @@ namespace {
 /// Looks back from the event `last`, which it includes.
 template <class Matches>
 const Event* newestUpTo(const ViewInput& in, EventId last, EventKind kind, Matches matches) {
-    for (EventId id = std::min(last, in.trace.size() - 1); id >= in.oldestEvent(); --id)
-        if (const Event& e = in.trace.at(id); e.kind == kind && matches(e)) return &e;
-    return nullptr;
+    return in.trace.newest({{kind}, {}, std::min(last, in.trace.size() - 1) + 1, in.oldestEvent()}, matches);
 }
 
 /// The client's call that the packet carries, forwards, proposes or answers; nullptr if there is none.

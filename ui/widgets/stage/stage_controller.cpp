@@ -231,11 +231,9 @@ void StageController::onClick(const HitTarget& t) {
 EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
     constexpr EventId kRequestWindow = 50000;   // a call that waits was made not long ago
     const Trace& trace = m_bench.feed.trace();
-    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > trace.size() - kRequestWindow; --id) {
-        const Event& e = trace.at(id);
-        if (e.kind == EventKind::ClientRequest && e.actor == ActorId(client) && static_cast<std::uint32_t>(e.args[1]) == xid) return id;
-    }
-    return kNoEvent;
+    const auto isIt = [xid](const Event& e) { return static_cast<std::uint32_t>(e.args[1]) == xid; };
+    const Event* request = trace.newest({{EventKind::ClientRequest}, client, trace.size(), trace.size() - kRequestWindow + 1}, isIt);
+    return request ? request->id : kNoEvent;
 }
 
 void StageController::showStories() {

@@ -243,14 +243,9 @@ Inspection inspectProposal(const Selection& s, const Trace& trace, const Cluster
         }
     }
     // Committed or gone: the newest event about it says what became of it.
-    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > trace.size() - kNewest; --id) {
-        const Event& e = trace.at(id);
-        const bool about = e.kind == EventKind::Committed || e.kind == EventKind::ProposalMade || e.kind == EventKind::TxnApplied || e.kind == EventKind::LogAppended;
-        if (about && e.actor == ActorId(s.server) && e.args[0] == s.zxid.value) {
-            addEvent(i, id, trace);
-            return i;
-        }
-    }
+    const Trace::Search steps{{EventKind::Committed, EventKind::ProposalMade, EventKind::TxnApplied, EventKind::LogAppended}, {}, trace.size(), trace.size() - kNewest + 1};
+    const auto isAboutIt = [&s](const Event& e) { return e.actor == ActorId(s.server) && e.args[0] == s.zxid.value; };
+    if (const Event* last = trace.newest(steps, isAboutIt)) addEvent(i, last->id, trace);
     return i;
 }
 
@@ -408,12 +403,8 @@ Inspection inspectZnode(const Selection& s, const Trace& trace, const ClusterVie
     for (const WatchView& w : v->watches)
         if (w.path == s.path) i.facts.emplace_back(tr("Watch"), w.child ? tr("on its children") : tr("on its data"));
     // The newest application of its last change; far back in a long run it is not worth the search.
-    for (EventId e = trace.size() - 1; e >= trace.firstKept() && e > trace.size() - 10 * kNewest; --e) {
-        const Event& event = trace.at(e);
-        if (event.kind != EventKind::TxnApplied || event.actor != ActorId(s.server) || event.args[0] != z->mzxid.value) continue;
-        addEvent(i, e, trace);
-        break;
-    }
+    const Trace::Search applied{{EventKind::TxnApplied}, s.server, trace.size(), trace.size() - 10 * kNewest + 1};
+    if (const Event* last = trace.newest(applied, [z](const Event& e) { return e.args[0] == z->mzxid.value; })) addEvent(i, last->id, trace);
     return i;
 }
 

@@ -102,11 +102,8 @@ std::vector<Selection> partsOf(Zxid zxid, EventId end, const Trace& trace, const
         for (const RecipePartView& p : r.parts)
             if (p.token == zxid) parts.push_back(Selection::ofRecipePart(p.client, r.path));
     if (!parts.empty()) return parts;
-    for (EventId id = end - 1; id >= trace.firstKept() && id > end - kTransactionWindow; --id) {
-        const Event& e = trace.at(id);
-        if (e.kind == EventKind::ProposalMade && e.args[0] == zxid.value) return partsOf(askedBy(id, trace), cluster);
-    }
-    return parts;
+    const Event* proposal = trace.newest({{EventKind::ProposalMade}, {}, end, end - kTransactionWindow + 1}, [zxid](const Event& e) { return e.args[0] == zxid.value; });
+    return proposal ? partsOf(askedBy(proposal->id, trace), cluster) : parts;
 }
 
 std::vector<Selection> partsOfPacket(const PacketView& p, const Trace& trace, const ClusterView& cluster) {

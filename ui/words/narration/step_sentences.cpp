@@ -46,12 +46,9 @@ private:
     static QString zxid(Zxid value) { return operandText(value.value, OperandType::Zxid); }
 
     /// The newest event that fits, from the step's own event back to `first`.
-    template <class Fits>
-    const Event* newest(EventId first, Fits fits) const {
+    const Event* newest(EventId first, const std::function<bool(const Event&)>& fits) const {
         constexpr EventId kInSight = 8192;
-        for (EventId id = m_event.id; id >= first && m_trace.has(id) && m_event.id - id < kInSight; --id)
-            if (fits(m_trace.at(id))) return &m_trace.at(id);
-        return nullptr;
+        return m_trace.newest({.before = m_event.id + 1, .from = std::max(first, m_event.id + 1 - kInSight)}, fits);
     }
 
     const StepSubject& m_step;
