@@ -15,6 +15,12 @@ inline ServerSet only(ServerId s) { return ServerSet() + s; }
 inline bool any(ServerSet set) { return set.bits() != 0; }
 inline ServerId firstOf(ServerSet set) { return {any(set) ? std::countr_zero(set.bits()) : 0}; }
 
+inline ServerSet setOf(const std::vector<ServerId>& servers) {
+    ServerSet set;
+    for (const ServerId s : servers) set.add(s);
+    return set;
+}
+
 template <class Is>
 ServerSet serversWith(ServerSet among, Is isOne) {
     ServerSet found;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/view_voting.h"
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/zookeeper/zab/quorum.h"
 
 namespace zab {
@@ -42,9 +43,7 @@ const ServerIds& voterListOf(const ServerView& server) {
 
 bool isQuorumFor(const ClusterView& view, const ServerView& server, const ServerIds& those) {
     if (view.isReal()) return std::ssize(those) >= server.needed;  // some of its voters may be unknown
-    ServerSet set;
-    for (const ServerId id : those) set.add(id);
-    return isQuorum(configWith(view, voterListOf(server)), set);
+    return isQuorum(configWith(view, voterListOf(server)), setOf(those));
 }
 
 int quorumOfVoters(int voters) {

@@ -20,12 +20,6 @@ bool isAtRest(const BadgeInput& f) {
 
 }  // namespace
 
-ServerSet setOf(const std::vector<ServerId>& servers) {
-    ServerSet set;
-    for (const ServerId s : servers) set.add(s);
-    return set;
-}
-
 BadgeInput::BadgeInput(const Lab& lab, const ClusterView& view)
     : Reach(lab.world()), lab(lab), trace(lab.trace()), view(view), config(&lab.world().config()) {
     const ServerSet nonmembers = lab.world().nonmembers(), running = up + frozen - nonmembers;

@@ -23,8 +23,6 @@ enum class Given : std::uint8_t {
     Rest,           ///< All servers serve under the leader with the same data, and no write or call is waiting.
 };
 
-ServerSet setOf(const std::vector<ServerId>& servers);
-
 /// This holds references to a lab and its view, so it must not be kept while the run moves on.
 struct BadgeInput : Reach {
     BadgeInput(const Lab& lab, const ClusterView& view);

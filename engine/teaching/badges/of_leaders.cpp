@@ -23,11 +23,6 @@ Said tellFollowed(const BadgeInput& f, ClauseId id, ServerSet leaders, ServerSet
     return tell(id, l, f.those(among, [&](const ServerView& s) { return s.leader == l; }));
 }
 
-/// With groups and weights no number says what a quorum is.
-bool countsHeads(const BadgeInput& f) {
-    return std::ranges::all_of(f.config->members, [](const MemberConfig& m) { return m.group == 0; });
-}
-
 bool anyFinalizes(const BadgeInput& f, ServerSet among) {
     return any(f.those(among, [](const ServerView& s) { return s.finalizing; }));
 }
@@ -73,14 +68,14 @@ Said nothingRuns(const BadgeInput& f) {
 Said tooFewWork(const BadgeInput& f) {
     if (!any(f.up) || !f.lacksQuorum(f.up)) return {};
     const int working = votersOf(*f.config, f.up).count();
-    if (!countsHeads(f) || working == 0) return tell(NoQuorumWorks);
+    if (hierarchical(*f.config) || working == 0) return tell(NoQuorumWorks);
     const bool hasObserver = any(serversWith(f.up, [&f](ServerId s) { return f.replica(s).isObserver(); }));
     return tell(hasObserver ? TooFewVotersWork : TooFewWork, working, f.voters, quorumSize(*f.config));
 }
 
 Said noSideIsEnough(const BadgeInput& f) {
     if (f.lacksQuorum(f.up) || f.canGather()) return {};
-    return countsHeads(f) ? tell(NoSideIsEnough, quorumSize(*f.config), f.voters) : tell(NoSideIsQuorum);
+    return hierarchical(*f.config) ? tell(NoSideIsQuorum) : tell(NoSideIsEnough, quorumSize(*f.config), f.voters);
 }
 
 Said electedOutOfReach(const BadgeInput& f) {

@@ -227,8 +227,7 @@ void tellOfCutOff(const Explainer& q, ResultLine& line) {
     const auto* partition = action ? std::get_if<Partition>(q.trace.command(*action)) : nullptr;
     const ServerId leader = std::get<ActorId>(ended.all().back().clause.values.at(1)).server();
     for (std::size_t side = 0; partition && side < partition->sides.size(); ++side) {
-        ServerSet servers;
-        for (const ServerId s : partition->sides[side]) servers.add(s);
+        const ServerSet servers = setOf(partition->sides[side]);
         if (std::ranges::count(partition->clientsOn(side), c) > 0 && any(servers) && !servers.has(leader))
             line.clause = continued(line.clause, CutOffAlong, c, servers);
     }

@@ -25,10 +25,6 @@ bool allCountAlike(const World& world) {
     return serversWhere(world, [&](ServerId s) { return world.configOf(s).members != world.config().members; }).empty();
 }
 
-bool countsByGroups(const EnsembleConfig& config) {
-    return std::ranges::any_of(config.members, [](const MemberConfig& m) { return m.group != 0; });
-}
-
 /// Lists of children, queues and the list of pending inputs grow with the clients and their calls.
 std::int64_t weightOfStep(const World& world) {
     constexpr std::int64_t kClientsPerWeight = 12, kCallsPerWeight = 150;
@@ -184,9 +180,8 @@ Phrase whyQuorum(const World& world, ServerId server) {
     const EnsembleConfig& config = world.config();
     const ServerSet voters = votersAround(world, server);
     if (!allCountAlike(world) || !isQuorum(config, voters)) return {};
-    return countsByGroups(config)
-               ? say::quizGroupsLeft(server)
-               : say::quizQuorumLeft(server, voters.count(), config.voterCount(), quorumSize(config));
+    return hierarchical(config) ? say::quizGroupsLeft(server)
+                                : say::quizQuorumLeft(server, voters.count(), config.voterCount(), quorumSize(config));
 }
 
 Phrase whyNoQuorum(const World& world) {
@@ -198,8 +193,8 @@ Phrase whyNoQuorum(const World& world) {
         most = std::max(most, voters.count());
     }
     if (!allCountAlike(world)) return {};
-    return countsByGroups(config) ? say::quizNoGroupsLeft
-                                  : say::quizNoQuorumLeft(most, config.voterCount(), quorumSize(config));
+    return hierarchical(config) ? say::quizNoGroupsLeft
+                                : say::quizNoQuorumLeft(most, config.voterCount(), quorumSize(config));
 }
 
 std::string namesOf(const Servers& servers) {

@@ -2,6 +2,7 @@
 // Questions about who leads: elections, crashes, partitions, newcomers.
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 
@@ -21,12 +22,6 @@ bool somebodyIsCrowned(const World& w) {
     return script::leaderOf(w) || !serversWhere(w, [&](ServerId s) {
                                        return runs(w, s) && replicaOf(w, s).state() == ServerState::Leading;
                                    }).empty();
-}
-
-ServerSet setOf(const Servers& servers) {
-    ServerSet set;
-    for (const ServerId s : servers) set.add(s);
-    return set;
 }
 
 /// What a server has said for itself when it began its newest round.

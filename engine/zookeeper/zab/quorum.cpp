@@ -6,10 +6,6 @@
 namespace zab {
 namespace {
 
-bool hierarchical(const EnsembleConfig& config) {
-    return std::any_of(config.members.begin(), config.members.end(), [](const MemberConfig& m) { return m.group != 0; });
-}
-
 struct GroupWeight {
     int total = 0;
     int inSet = 0;
@@ -48,6 +44,10 @@ bool wins(const EnsembleConfig& config, ServerSet set, bool half) {
 }
 
 }  // namespace
+
+bool hierarchical(const EnsembleConfig& config) {
+    return std::any_of(config.members.begin(), config.members.end(), [](const MemberConfig& m) { return m.group != 0; });
+}
 
 ServerSet votersOf(const EnsembleConfig& config, ServerSet set) {
     ServerSet voters;

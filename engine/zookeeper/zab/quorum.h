@@ -37,6 +37,8 @@ static constexpr std::uint32_t bit(ServerId s) { return 1U << s.value; }
     std::uint32_t m_bits = 0;
 };
 
+/// With groups and weights, no number says what a quorum is.
+bool hierarchical(const EnsembleConfig& config);
 /// More than half of the voters (QuorumMaj), or of the groups by weight (QuorumHierarchical) where groups are configured.
 bool isMajority(const EnsembleConfig& config, ServerSet set);
 /// The same, unless Seal::QuorumMajority is broken: then half is enough.
