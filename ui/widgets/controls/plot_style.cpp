@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/controls/plot_style.h"
 
-#include <QHeaderView>
 #include <QWidget>
 #include <qcustomplot.h>
 
@@ -27,11 +26,6 @@ QFont projectorFont(const Theme& theme, const QWidget& widget) {
     if (!theme.projector()) return theme.font(FontRole::Body);
     const QWidget* window = widget.window();
     return theme.font(FontRole::Body, std::max(1.0, window->height() / 40.0 / theme.fontPixels(FontRole::Body)));
-}
-
-void setHeaderFont(QHeaderView& header, const QFont& font, const Theme& theme) {
-    header.setFont(font);
-    header.setStyleSheet(theme.projector() ? QStringLiteral("QHeaderView::section { font-size: %1px; }").arg(QFontInfo(font).pixelSize()) : QString());
 }
 
 }  // namespace zab

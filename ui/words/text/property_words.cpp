@@ -51,7 +51,6 @@ VariantName variantByName(const std::string& name) { return {sealByName(name), d
 QString sealSentence(Seal seal) { return QCoreApplication::translate("Seal", sealInfo(seal).sentence); }
 QString sealLine(Seal seal) { return PropertyText::tr("disabled: %1 (%2)").arg(sealSentence(seal), text(sealInfo(seal).id)); }
 QString sealBroken(Seal seal) { return QCoreApplication::translate("Seal", sealInfo(seal).broken); }
-bool isOfVariant(RuleId rule) { return ruleInfo(rule).group >= RuleGroup::SwitchedOff; }
 QString defectTitle(Defect defect) { return QCoreApplication::translate("Defect", std::string(defectInfo(defect).title).c_str()); }
 QString defectExhibits(Defect defect) { return QString::fromStdString(toString(defect)).toLower() + QLatin1Char('-'); }
 QString releaseText(const Release& release) { return QString::fromStdString(toString(release)); }

@@ -29,8 +29,6 @@ VariantName variantByName(const std::string& name);
 QString sealSentence(Seal seal);
 QString sealLine(Seal seal);                 ///< of a list of those that are off: "without:", the sentence and its name in a script
 QString sealBroken(Seal seal);               ///< what servers do without the rule
-/// What decides by it does so because a rule is switched off, or by a defect.
-bool isOfVariant(RuleId rule);
 QString defectTitle(Defect defect);
 QString defectExhibits(Defect defect);   ///< how the names of its exhibits begin: "zookeeper-2845-"
 QString releaseText(const Release& release); ///< "3.4.11"

@@ -88,8 +88,6 @@ int countOf(const RecipeView& recipe, RecipeState state) {
     return static_cast<int>(std::count_if(recipe.parts.begin(), recipe.parts.end(), [&](const RecipePartView& p) { return p.state == state; }));
 }
 
-int contenders(const RecipeView& recipe) { return static_cast<int>(recipe.parts.size()) - countOf(recipe, RecipeState::Done); }
-
 QString recipeSummary(const RecipeView& recipe) {
     QStringList holders, believers;
     int holding = 0;

@@ -35,6 +35,5 @@ struct PerRelease {
 PerRelease perRelease(const RecipeView& recipe);
 /// So many clients wait, hold, take part at all.
 int countOf(const RecipeView& recipe, RecipeState state);
-int contenders(const RecipeView& recipe);   ///< those that are not done
 
 }  // namespace zab
