@@ -15,7 +15,7 @@ bool isInsideOf(const Shape& shape, QPointF p) {
     if (!r.contains(p)) return false;
     const double radius = std::min({shape.radius, r.width() / 2, r.height() / 2});
     const double x = std::max({0.0, r.left() + radius - p.x(), p.x() - r.right() + radius});
-    const double y = std::max({0.0, r.top() + radius - p.y(), shape.squareBottom ? 0.0 : p.y() - r.bottom() + radius});
+    const double y = std::max({0.0, r.top() + radius - p.y(), p.y() - r.bottom() + radius});
     return x * x + y * y <= radius * radius + 0.01;
 }
 

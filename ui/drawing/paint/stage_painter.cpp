@@ -19,17 +19,7 @@ namespace {
 
 QPainterPath outline(const Shape& shape) {
     QPainterPath path;
-    if (!shape.squareBottom) {
-        path.addRoundedRect(shape.rect, shape.radius, shape.radius);
-        return path;
-    }
-    const QRectF& r = shape.rect;
-    const double d = std::min({shape.radius * 2, r.width(), r.height()});
-    path.moveTo(r.bottomLeft());
-    path.arcTo(QRectF(r.left(), r.top(), d, d), 180, -90);
-    path.arcTo(QRectF(r.right() - d, r.top(), d, d), 90, -90);
-    path.lineTo(r.bottomRight());
-    path.closeSubpath();
+    path.addRoundedRect(shape.rect, shape.radius, shape.radius);
     return path;
 }
 
@@ -78,11 +68,11 @@ void paintHatch(QPainter& painter, const Shape& shape) {
 }
 
 void paintAnew(QPainter& painter, const Shape& shape) {
-    if (shape.squareBottom || shape.hatch.isValid()) {
+    if (shape.hatch.isValid()) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(brushOf(shape));
         painter.drawPath(outline(shape));
-        if (shape.hatch.isValid()) paintHatch(painter, shape);
+        paintHatch(painter, shape);
         if (!shape.stroke.isValid()) return;
         painter.setPen(penOf(shape));
         painter.setBrush(Qt::NoBrush);
@@ -152,7 +142,7 @@ void StagePainter::paintAsVectors(QPainter& painter, const Shape& shape) {
 bool StagePainter::copies(const Shape& shape) {
     constexpr double kSmall = 32;
     if (shape.kind != ShapeKind::Rect) return shape.kind == ShapeKind::Icon;
-    return shape.radius > 0 && !shape.squareBottom && shape.dash.size() <= 2 && shape.rect.width() <= kSmall && shape.rect.height() <= kSmall;
+    return shape.radius > 0 && shape.dash.size() <= 2 && shape.rect.width() <= kSmall && shape.rect.height() <= kSmall;
 }
 
 /// Small ones come by hundreds and look as they did a frame ago: each is painted once and then copied, to where it is up to an eighth of a pixel.

@@ -39,17 +39,10 @@ SvgElement withPen(SvgElement element, const Shape& shape) {
 SvgElement outlineOf(const Shape& shape) {
     const QRectF& r = shape.rect;
     const double radius = std::min({shape.radius, r.width() / 2, r.height() / 2});
-    if (!shape.squareBottom) {
-        const QString box = svgAttribute("x", r.x()) + svgAttribute("y", r.y()) +
-                            svgAttribute("width", std::max(0.0, r.width())) +
-                            svgAttribute("height", std::max(0.0, r.height()));
-        return {"rect", radius > 0 ? box + svgAttribute("rx", radius) : box};
-    }
-    const QString arc = QStringLiteral("a%1 0 0 1 ").arg(svgPoint({radius, radius}));
-    return {"path", svgAttribute("d", QStringLiteral("M%1V%2%3%4H%5%3%6V%7z")
-                                          .arg(svgPoint(r.bottomLeft()), svgNumber(r.top() + radius), arc,
-                                               svgPoint({radius, -radius}), svgNumber(r.right() - radius),
-                                               svgPoint({radius, radius}), svgNumber(r.bottom())))};
+    const QString box = svgAttribute("x", r.x()) + svgAttribute("y", r.y()) +
+                        svgAttribute("width", std::max(0.0, r.width())) +
+                        svgAttribute("height", std::max(0.0, r.height()));
+    return {"rect", radius > 0 ? box + svgAttribute("rx", radius) : box};
 }
 
 std::vector<SvgElement> rectElements(const Shape& shape) {

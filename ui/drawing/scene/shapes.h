@@ -27,7 +27,6 @@ struct Shape {
     ShapeKind kind = ShapeKind::Rect;
     QRectF rect;                   ///< Rect, Ellipse, Icon: extent; Label: the box the text must stay in
     double radius = 0;             ///< Rect: corner
-    bool squareBottom = false;     ///< Rect: only the upper corners are round
     QPolygonF points;              ///< Polyline
     bool closed = false;           ///< Polyline: filled and closed
     QColor fill, stroke;           ///< invalid = none
