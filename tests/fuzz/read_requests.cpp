@@ -3,6 +3,7 @@
 // Every request can be recorded as a line and read again as the same, and an ensemble that is sent them all stays safe.
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/lab.h"
+#include "tests/engine/zookeeper/tree/tree_of_snapshot.h"
 #include "tests/fuzz/requests.h"
 
 using namespace zab;
@@ -52,7 +53,7 @@ void play(const std::vector<Command>& commands) {
     demand(lab.checker().violations().empty(), "a client has broken a promise of the ensemble", lines);
     const Server& server = lab.world().host({3}).server;
     const std::optional<DataTree> again =
-        DataTree::fromSnapshot(server.tree().toSnapshot(server.replica().lastProcessed()));
+        tests::treeOfSnapshot(server.tree().toSnapshot(server.replica().lastProcessed()));
     demand(again && again->digest() == server.tree().digest(), "the tree changes in a snapshot", lines);
 }
 

@@ -5,6 +5,7 @@
 //   fuzz_wire -entropic=0 -max_len=256 -runs=10000000 FOLDER tests/fuzz/wire_corpus
 #include "engine/zookeeper/server/payloads.h"
 #include "engine/zookeeper/wire/client_protocol.h"
+#include "tests/engine/zookeeper/tree/tree_of_snapshot.h"
 #include "tests/fuzz/requests.h"
 
 using namespace zab;
@@ -12,7 +13,7 @@ using namespace zab::fuzz;
 
 void zab::fuzz::readWire(std::string_view bytes) {
     readHandshake(bytes);
-    DataTree::fromSnapshot(bytes);
+    tests::treeOfSnapshot(bytes);
     if (const TxnRef txn = txnOfLogEntry(bytes))
         demand(txnOfLogEntry(logEntryOf(*txn)) != nullptr, "an entry of a log cannot be read again", "");
     for (const Request& request : requestsOf(bytes)) {

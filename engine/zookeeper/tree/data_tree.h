@@ -87,10 +87,9 @@ public:
     // As a snapshot file (§9.2; snapshot_file.cpp).
     /// `last`: the newest transaction in it. O(n).
     std::string toSnapshot(Zxid last) const;
-    /// Nothing where the bytes are no whole snapshot. O(n log n).
-    static std::optional<DataTree> fromSnapshot(std::string_view bytes);
-    /// The same two piece by piece, so that the file is never in memory as a whole.
+    /// Piece by piece, so that the file is never in memory as a whole.
     void writeSnapshot(Zxid last, const std::function<void(std::string_view)>& sink) const;
+    /// Nothing where the bytes are no whole snapshot. O(n log n).
     static Slices<std::optional<DataTree>> readSnapshot(JuteStream& in);
     std::int64_t approximateBytes() const;  ///< of that file, if no ACL but that of /zookeeper/config stands in it. O(1)
 

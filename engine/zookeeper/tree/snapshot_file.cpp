@@ -129,14 +129,6 @@ std::string DataTree::toSnapshot(Zxid last) const {
     return file;
 }
 
-std::optional<DataTree> DataTree::fromSnapshot(std::string_view bytes) {
-    JuteStream in([&bytes](std::string& buffer, std::size_t count) {
-        buffer.append(bytes.substr(0, count));
-        bytes.remove_prefix(std::min(count, bytes.size()));
-    });
-    return finishSlices(readSnapshot(in));
-}
-
 std::int64_t DataTree::approximateBytes() const {
     static const auto ofZnode =
         static_cast<std::int64_t>(juteSize(std::string(), std::string(), kOpenAclKey, ZnodeHead()));

@@ -348,13 +348,13 @@ void TestTree::aSnapshotFileHoldsTheWholeTree() {
     DataTree tree = history.trees.back();
     const std::string plain = tree.toSnapshot(Zxid::make(1, 400));
     QCOMPARE(std::ssize(plain), tree.approximateBytes());
-    compareTrees(DataTree::fromSnapshot(plain).value(), tree);
+    compareTrees(tests::treeOfSnapshot(plain).value(), tree);
     tree.setAcl("/", aclFromText("ip:10.0.0.1:r").value(), 1);
-    QVERIFY(DataTree::fromSnapshot(tree.toSnapshot({}))->find("/")->acl == tree.find("/")->acl);
+    QVERIFY(tests::treeOfSnapshot(tree.toSnapshot({}))->find("/")->acl == tree.find("/")->acl);
     for (std::size_t at = 0; at + 50 < plain.size(); at += 7) {   // the digest behind the first seal is optional
         std::string damaged = plain;
         damaged[at] ^= 1;
-        QVERIFY(!DataTree::fromSnapshot(damaged) && !DataTree::fromSnapshot(plain.substr(0, at)));
+        QVERIFY(!tests::treeOfSnapshot(damaged) && !tests::treeOfSnapshot(plain.substr(0, at)));
     }
 }
 
@@ -472,4 +472,5 @@ void TestTree::replayOverAFuzzySnapshotEndsInTheSameTree() {
 }
 
 QTEST_APPLESS_MAIN(TestTree)
+#include "tests/engine/zookeeper/tree/tree_of_snapshot.h"
 #include "tst_tree.moc"

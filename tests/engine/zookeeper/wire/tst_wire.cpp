@@ -51,13 +51,14 @@ private slots:
     void aSnapshotIsWholeOrNothing() {
         const std::string bytes = DataTree().toSnapshot({});
         QCOMPARE(bytes.size(), 457U);
-        QVERIFY(DataTree::fromSnapshot(bytes));
-        QVERIFY(!DataTree::fromSnapshot(bytes.substr(0, 200)));
+        QVERIFY(tests::treeOfSnapshot(bytes));
+        QVERIFY(!tests::treeOfSnapshot(bytes.substr(0, 200)));
         std::string changed = bytes;
         changed[100] ^= 1;
-        QVERIFY(!DataTree::fromSnapshot(changed));
+        QVERIFY(!tests::treeOfSnapshot(changed));
     }
 };
 
 QTEST_APPLESS_MAIN(TestWire)
+#include "tests/engine/zookeeper/tree/tree_of_snapshot.h"
 #include "tst_wire.moc"
