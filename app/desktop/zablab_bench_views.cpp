@@ -4,12 +4,12 @@
 #include "app/desktop/bench_figures.h"
 #include "engine/simulator/lab/lab.h"
 #include "ui/drawing/paint/frame_painter.h"
+#include "ui/views/all/all_view.h"
 #include "ui/views/motion/motion.h"
 #include "ui/views/views.h"
-#include "ui/widgets/controls/run_plot.h"
 
-#include <qcustomplot.h>
 #include <QImage>
+#include <QPainter>
 
 namespace zab {
 namespace {
@@ -57,7 +57,6 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
     StageOptions options;
     options.words = false;
     options.powerButtons = true;
-    options.hasChartWidget = true;
     std::vector<double> next, motion;
     std::optional<Still> before;
     for (const BenchMoment& moment : moments) {
@@ -115,18 +114,20 @@ QJsonObject benchViewsUnderTraffic(const Theme& theme, int frames) {
 }
 
 QJsonObject benchChart(const Theme& theme, int frames) {
-    const std::unique_ptr<QCustomPlot> plot(newRunPlot());
-    plot->resize(1874, 200);
-    plot->show();
-    QImage picture(plot->size(), QImage::Format_RGB32);
-    std::vector<double> plotted, copied;
+    QImage picture(1920, 1080, QImage::Format_RGB32);
+    QPainter on(&picture);
+    FramePainter painter;
+    std::vector<double> plotted, painted;
     for (const BenchMoment& moment : benchTraffic(frames)) {
-        plotted.push_back(millisecondsOf(
-            [&] { showRunChart(*plot, runChartOf(moment.cluster, moment.trace, ChartMeasure::Commits), theme, 23); }));
-        copied.push_back(millisecondsOf([&] { plot->render(&picture, {}, {}, {}); }));
+        plotted.push_back(millisecondsOf([&] { shownChartOf(moment.cluster, moment.trace, {}); }));
+        StageScene scene = buildView(ViewKind::All, moment.cluster, moment.trace, {}, theme, picture.size());
+        const ShapeGroup* chart = chartIn(scene);
+        ZAB_CHECK(chart);
+        scene.things = {*chart};
+        painted.push_back(millisecondsOf([&] { painter.paint(on, scene, theme.color(Ink::Surface)); }));
     }
-    plotted.erase(plotted.begin());  // The first plot fills the glyph cache.
-    return {{"plotMilliseconds", medianAndWorst(plotted)}, {"frameMilliseconds", medianAndWorst(copied)}};
+    painted.erase(painted.begin());  // The first frame fills the glyph cache.
+    return {{"plotMilliseconds", medianAndWorst(plotted)}, {"frameMilliseconds", medianAndWorst(painted)}};
 }
 
 }  // namespace zab

@@ -14,7 +14,7 @@ QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeT
 /// The figures that benchViews() calls "traffic", by view.
 QJsonObject benchViewsUnderTraffic(const Theme& theme, int frames);
 
-/// The QCustomPlot of the All view. The window plots it in every fifth frame, and copies it in each.
+/// The chart's share of the All view: finding its values, and painting a frame that has nothing else.
 QJsonObject benchChart(const Theme& theme, int frames);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A chart of a run over simulated time, as plain values. QCustomPlot draws it in the window, and shapes do in exports.
+// A chart of a run over simulated time, as plain values. The All view draws it, and the plots share its marks.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"

@@ -51,7 +51,6 @@ struct StageOptions {
     double lostWidth = 0;                  ///< pixels that a drawer has taken; sizes go by the width without it
     std::optional<EventId> sequenceStart;  ///< where the Sequence view is scrolled to; none: it follows the run
     std::shared_ptr<const RunAhead> ahead;   ///< the Sequence view and the chart keep showing it; null: the run ends now
-    bool hasChartWidget = false;           ///< a widget lies over the chart of the All view, which then only leaves room
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
     std::vector<ClientId> opened;          ///< clients whose threads the Tree view shows, the newest last

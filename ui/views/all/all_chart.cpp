@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The chart's heading, and the chart itself as shapes for pictures that are made without widgets.
+// The chart's heading, its buttons, and the chart itself.
 #include "ui/views/all/all_parts.h"
 #include "ui/views/all/all_view.h"
 #include "ui/words/text/event_text.h"
@@ -129,7 +129,7 @@ QRectF drawAllChart(Canvas& canvas, const ViewInput& in, QRectF area, QRectF foo
     canvas.begin(kChartKey, {}, area);
     canvas.backdrop();
     if (canvas.hasWords()) canvas.describe(isLatency ? latency : commits, runChartWords(chart.marks));
-    if (!in.options.hasChartWidget) drawRunChart(canvas, chart, area);
+    drawRunChart(canvas, chart, area);
     if (!in.options.isFile) addChartTargets(canvas, chart.marks, area - RunChart::kMargins);
     return isInColumn ? footer.adjusted(0, 0, -1, 0) : footer.adjusted(1, 0, 0, 0);
 }

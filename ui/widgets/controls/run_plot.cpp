@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/controls/run_plot.h"
 
-#include "ui/views/kit/canvas.h"
-#include "ui/widgets/controls/plot_style.h"
-
 #include <qcustomplot.h>
 
 namespace zab {
@@ -45,8 +42,8 @@ void showRunPlotLabels(QCustomPlot& plot, const ChartMarks& marks, const Theme& 
 
 }  // namespace
 
-QCustomPlot* newRunPlot(QWidget* parent) {
-    auto* plot = new QCustomPlot(parent);
+QCustomPlot* newRunPlot() {
+    auto* plot = new QCustomPlot;
     plot->setPlottingHint(QCP::phFastPolylines, true);
     plot->layer(QStringLiteral("overlay"))->setMode(QCPLayer::lmLogical);  // one buffer to copy instead of two
     plot->addLayer(kOutageLayer, plot->layer(QStringLiteral("grid")));
@@ -85,30 +82,6 @@ void showChartMarks(QCustomPlot& plot, const ChartMarks& marks, double top, int 
         line->setPen(QPen(theme.color(fault.isRepair ? Ink::Leading : Ink::Down), 2));
     }
     showRunPlotLabels(plot, marks, theme, band);
-}
-
-void showRunChart(QCustomPlot& plot, const RunChart& chart, const Theme& theme, double em) {
-    applyThemeTo(plot, theme);
-    QFont numbers = theme.font(theme.projector() ? FontRole::Strong : FontRole::Body);
-    const int smallest = std::max(qRound(Canvas::kSmallestPixels * theme.textScale()), theme.leastPixels());
-    numbers.setPixelSize(std::clamp(smallest, qRound(em * 0.875), qRound(em)));
-    for (QCPAxis* axis : {plot.xAxis, plot.yAxis}) axis->setTickLabelFont(numbers);
-    plot.xAxis->setTickLabelPadding(2);
-    plot.xAxis->setBasePen(QPen(theme.color(Ink::LineStrong), 1));
-    plot.yAxis->setBasePen(Qt::NoPen);
-    plot.yAxis->setTickPen(Qt::NoPen);
-    plot.axisRect()->setAutoMargins(QCP::msNone);
-    plot.axisRect()->setMargins((RunChart::kMargins * em).toMargins());
-    QVector<QCPGraphData> points;
-    for (const QPolygonF& line : chart.lines) {
-        if (!points.isEmpty()) points.append({points.back().key, qQNaN()});
-        for (const QPointF& point : line) points.append({point.x(), point.y()});
-    }
-    QCPGraph* graph = plot.graphCount() > 0 ? plot.graph() : plot.addGraph();
-    graph->data()->set(points, true);
-    graph->setPen(QPen(theme.color(Ink::Following), em * 0.14));
-    showChartMarks(plot, chart.marks, chart.top, RunChart::kTimeTicks, theme);
-    plot.replot(QCustomPlot::rpQueuedRefresh);
 }
 
 }  // namespace zab

@@ -6,15 +6,12 @@
 #include "ui/drawing/theme/theme.h"
 
 class QCustomPlot;
-class QWidget;
 
 namespace zab {
 
-QCustomPlot* newRunPlot(QWidget* parent = nullptr);
+QCustomPlot* newRunPlot();
 
 /// Sets both axes and replaces the marks. The plot needs a line of room above it. The caller replots.
 void showChartMarks(QCustomPlot& plot, const ChartMarks& marks, double top, int timeTicks, const Theme& theme);
-/// The whole chart, with the look and the margins that it has in exports.
-void showRunChart(QCustomPlot& plot, const RunChart& chart, const Theme& theme, double em);
 
 }  // namespace zab

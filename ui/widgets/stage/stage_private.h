@@ -10,8 +10,6 @@
 #include <QLineF>
 #include <QTimer>
 
-class QCustomPlot;
-
 namespace zab {
 
 struct StageView::Private {
@@ -40,8 +38,6 @@ struct StageView::Private {
     std::optional<StageScene> movingScene;  ///< Both windows paint the same instant of a motion.
     QSize projectedSize;
     int projectedScreenHeight = 0;
-    QCustomPlot* chart = nullptr;  ///< made when it is first shown
-    QTimer chartTimer{q};
 
     enum class Drag : std::uint8_t { None, Pressed, Server, Client, Line, Pan } drag = Drag::None;
     bool partitioning = false;  ///< the next drag draws a partition line
@@ -64,8 +60,6 @@ struct StageView::Private {
     void advanceMotion();
     void catchUp();
     bool flows() const { return isAnimated && timeFlows; }
-    void showChartSoon();
-    void showChart();
     void paintMargins(QPainter& painter) const;
     void paintFocus(QPainter& painter) const;
 

@@ -23,9 +23,6 @@ StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Priv
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("View"));
     d->options.powerButtons = true;
-    d->options.hasChartWidget = true;
-    d->chartTimer.setSingleShot(true);
-    connect(&d->chartTimer, &QTimer::timeout, this, [this] { d->showChart(); });
     d->frame.setTimerType(Qt::PreciseTimer);
     d->frame.setInterval(16);
     connect(&d->frame, &QTimer::timeout, this, [this] { d->advanceMotion(); });
@@ -134,7 +131,6 @@ const StageScene& StageView::scene() const {
 void StageView::Private::changed() {
     built = Built::No;
     motion.retarget();
-    showChartSoon();
     redraw();
 }
 
@@ -156,7 +152,6 @@ void StageView::Private::build(Built wanted) {
 void StageView::setProjection(QSize size, int screenHeight) {
     const bool isOtherScreen = std::exchange(d->projectedScreenHeight, screenHeight) != screenHeight;
     if (std::exchange(d->projectedSize, size) == size && !isOtherScreen) return;
-    d->options.hasChartWidget = !isProjected();  // A chart of shapes is sharp at both scales.
     d->motion.stop();
     d->changed();
     if (isOtherScreen) emit screenHeightChanged();
@@ -231,7 +226,6 @@ void StageView::changeEvent(QEvent* e) {
 }
 
 bool StageView::event(QEvent* e) {
-    if (e->type() == QEvent::Show) d->showChartSoon();
     if (e->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(e);
         const ShapeGroup* group = scene().at(toScene(help->pos()));

@@ -270,18 +270,6 @@ private slots:
         QVERIFY(wall().grab().toImage() != before && seen().contains(caption()));
     }
 
-    void aMinimizedWindowPlotsNothing() {
-        trigger("sandbox.open");
-        trigger("show.all");
-        QTRY_VERIFY(stage().findChild<QWidget*>("allChart"));
-        const QSignalSpy plots(stage().findChild<QWidget*>("allChart"), SIGNAL(afterReplot()));
-        m_window->showMinimized();
-        trigger("write");
-        QVERIFY(plots.isEmpty());
-        m_window->showNormal();
-        QTRY_VERIFY(!plots.isEmpty());
-    }
-
     void aBlankScreenLeavesTheLaptopWorking() {
         trigger("sandbox.open");
         present();

@@ -32,7 +32,14 @@ class TestTrafficFlow : public LectureFixture {
         clickWhilePlaying({HitKind::Power, ServerId{5}});
         QVERIFY(playsUntil([this] { return !view().commits.outages.empty() && view().commits.outages[0].isOver(); }));
     }
-    QCustomPlot& chart() const { return *stage().findChild<QCustomPlot*>(); }
+    /// Its texts, in the order of drawing. They begin with the three values of the vertical axis.
+    QString chart() const {
+        QStringList texts;
+        if (const ShapeGroup* drawn = chartIn(stage().scene()))
+            for (const Shape& shape : drawn->shapes)
+                if (shape.kind == ShapeKind::Label) texts << shape.text;
+        return texts.join(u'|');
+    }
     static QString labelsOf(const QCustomPlot& plot) {
         QStringList labels;
         for (const QCPItemText* label : plot.findChildren<QCPItemText*>()) labels << label->text();
@@ -101,22 +108,23 @@ private slots:
         const Outage outage = view().commits.outages.at(0);
         shell().bench.client.seekToEvent(outage.end);
         rest();
-        QVERIFY(chart().isVisible());
-        const QString labels = labelsOf(chart()), length = outageText(outage.to - outage.from);
+        const QString labels = chart(), length = outageText(outage.to - outage.from);
         QVERIFY2(labels.contains("S5 crashed") && labels.contains(length), qPrintable(labels));
         clickOn({.kind = HitKind::Toggle, .path = kLatencyToggle});
-        QCOMPARE(chart().yAxis->tickVectorLabels(), QStringList({"0", "300", "600"}));
+        const QString ofLatency = chart();
+        QVERIFY2(ofLatency.startsWith("0|300|600|") && ofLatency.contains("S5 crashed"), qPrintable(ofLatency));
         click("undo");
-        QCOMPARE(labelsOf(chart()), QString());
+        QVERIFY2(!chart().isEmpty() && !chart().contains("S5 crashed") && !chart().contains(length),
+                 qPrintable(chart()));
         trigger("redo");
-        QCOMPARE(labelsOf(chart()), labels);
+        QCOMPARE(chart(), ofLatency);
         const QTemporaryDir folder;
         shell().documents.save(folder.filePath("traffic.lab"));
         rest();
         QVERIFY(shell().documents.open(folder.filePath("traffic.lab")));
         rest();
         QVERIFY(button("traffic")->isChecked());
-        QCOMPARE(labelsOf(chart()), labels);
+        QCOMPARE(chart(), labels);
         press(Qt::Key_O, Qt::AltModifier);
         for (const QCustomPlot* plot : m_window->findChild<PlotPanel*>()->findChildren<QCustomPlot*>())
             QVERIFY2(labelsOf(*plot).contains("S5 crashed") && labelsOf(*plot).contains(length),
@@ -129,7 +137,7 @@ private slots:
             showView("all");
             clickOn({.kind = HitKind::ViewLink, .path = std::string(viewName(kind))});
             QVERIFY(stage().kinds() == std::vector{kind});
-            QVERIFY(!chart().isVisible());
+            QCOMPARE(chart(), QString());
         }
     }
 
