@@ -182,8 +182,7 @@ int BranchActions::wayBack() const {
     while (at->tells && find(at->parent)) at = find(at->parent);
     // An action in an earlier experiment has left the later ones behind in the parent.
     const BranchInfo* parent = find(at->parent);
-    const bool isSandbox = progress.start != RunPlace() && !progress.attempt;
-    if (at == &progress.branch && isSandbox && parent && !parent->deeds.empty()) at = parent;
+    if (at == &progress.branch && m_shell.isSandbox() && parent && !parent->deeds.empty()) at = parent;
     return at->id == progress.branch.id || progress.comparison ? BranchInfo::kLesson : at->id;
 }
 

@@ -93,8 +93,7 @@ void addSimulatorPanels(Shell& shell) {
     const auto hasRoom = [&shell] {
         constexpr int kLettersOfFullBar = 80;
         const WindowLayout& layout = shell.mode.layout();
-        const bool isSandbox = shell.progress().start != RunPlace() && !shell.progress().attempt;
-        return isSandbox && !layout.fullScreen &&
+        return shell.isSandbox() && !layout.fullScreen &&
                shell.mode.state().size.width() >= kLettersOfFullBar * layout.textPixels;
     };
     shell.actions.add({.id = "console",

@@ -132,7 +132,7 @@ bool QuestionWalk::hidesForecast() const {
 
 std::vector<const BranchInfo*> QuestionWalk::examples() const {
     const Progress& progress = m_shell.progress();
-    const bool isSandbox = progress.start != RunPlace() && !progress.attempt && !progress.comparison;
+    const bool isSandbox = m_shell.isSandbox() && !progress.comparison;
     if (!isSandbox || std::ranges::none_of(progress.branches, hasOwnQuestions)) return {};
     std::vector<const BranchInfo*> prepared;
     for (const BranchInfo* run : runsOfLecture(progress.branches, progress.branch))

@@ -37,7 +37,7 @@ bool isHiddenFromClass(const Verdict* answer, const Shell& shell) {
 
 void Stretches::list() {
     const Progress& progress = m_shell.progress();
-    const bool isSandbox = progress.start != RunPlace() && !progress.attempt && !progress.comparison;
+    const bool isSandbox = m_shell.isSandbox() && !progress.comparison;
     m_all.clear();
     m_results = m_shell.part<QuestionWalk>().results();
     for (const BranchInfo* run :

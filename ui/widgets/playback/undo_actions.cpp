@@ -76,8 +76,8 @@ bool EditHistory::isInReach(const Edit& edit) const {
         return one.id == edit.shown.id && one.script == edit.shown.script;
     };
     if (m_shell.isOpening()) return false;
-    return isOfEdit(progress.branch) || (edit.isOfLecture && progress.start != RunPlace() && !progress.attempt &&
-                                         std::ranges::any_of(progress.branches, isOfEdit));
+    return isOfEdit(progress.branch) ||
+           (edit.isOfLecture && m_shell.isSandbox() && std::ranges::any_of(progress.branches, isOfEdit));
 }
 
 void EditHistory::undo() {

@@ -43,10 +43,7 @@ void openOverWindow(QDialog& dialog, const Shell& shell) {
 }  // namespace
 
 ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
-    const auto isInExperiment = [this, &shell] {
-        return result() ||
-               (!shell.mode.layout().home && shell.progress().start != RunPlace() && !shell.progress().attempt);
-    };
+    const auto isInExperiment = [this, &shell] { return result() || (!shell.mode.layout().home && shell.isSandbox()); };
     shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"tools", 12}});
     shell.actions.add({.id = "result.topic",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next topic"),

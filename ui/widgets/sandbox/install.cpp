@@ -66,12 +66,11 @@ void addNewExperiment(Shell& shell) {
                    ? label()
                    : QCoreApplication::translate("Shell", "New", "short for New experiment");
     };
-    const auto isSandbox = [&shell] { return shell.progress().start != RunPlace() && !shell.progress().attempt; };
-    const auto isShown = [&shell, isSandbox] { return isSandbox() && !shell.mode.layout().isPhone; };
-    const auto isUsed = [&shell, isSandbox] {
+    const auto isShown = [&shell] { return shell.isSandbox() && !shell.mode.layout().isPhone; };
+    const auto isUsed = [&shell] {
         const Progress& progress = shell.progress();
         const bool hasActions = !progress.branch.deeds.empty() || (progress.actions && !progress.actions->empty());
-        return isSandbox() && hasActions && !progress.comparison;
+        return shell.isSandbox() && hasActions && !progress.comparison;
     };
     shell.actions.add(
         {.id = "sandbox.newExperiment",

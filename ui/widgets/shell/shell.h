@@ -42,6 +42,8 @@ public:
     void uninstall();
 
     const Progress& progress() const { return bench.feed.progress(); }
+    /// The shown run belongs to a sandbox, and so to no lesson or challenge.
+    bool isSandbox() const { return progress().start != RunPlace() && !progress().attempt; }
     /// Another run has been asked for, so progress() still describes the last one.
     bool isOpening() const { return m_isOpening; }
 
