@@ -73,6 +73,15 @@ class TestTreeView : public ViewFixture {
     const std::string m_watched = "C1 create /a \"1\"\nrun until quiet\nC2 get /a watch\nrun until quiet\n";
 
 private slots:
+    void aLongValueIsCutBetweenItsCharacters() {
+        for (const char* first : {"", "x"}) {
+            const QString value = first + QString("😀").repeated(30);
+            const StageScene scene = treeOf(after("C1 create /a \"" + value.toStdString() + "\"\nrun until quiet\n"));
+            QVERIFY2(textOf(*znode(scene, "/a")).contains("😀…"), qPrintable(textOf(*znode(scene, "/a"))));
+            for (const Shape* shape : tests::shapesOf(scene)) QVERIFY(QStringView(shape->text).isValidUtf16());
+        }
+    }
+
     void theServerKeepsAConnectionAndTheClientItsWatchers() {
         const std::string opened =
             "servers 3\nshow C1\nstart all\nrun until quiet\nC1-C2 connect S1\nrun until quiet\n"

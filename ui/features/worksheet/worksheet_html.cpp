@@ -71,8 +71,7 @@ private:
     // Whatever is passed around here is HTML; plain() and said() make it of a text.
     static QString plain(const QString& text) {
         constexpr qsizetype kLongest = 600;  // the data of one znode may have a megabyte
-        return asXmlText(text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text)
-            .replace(QLatin1Char('\n'), QLatin1String("<br>"));
+        return asXmlText(cutShort(text, kLongest + 1)).replace(QLatin1Char('\n'), QLatin1String("<br>"));
     }
     static QString said(const std::string& text) { return plain(lessonText(text)); }
     static QString tag(const char* name, const QString& attributes, const QString& content) {

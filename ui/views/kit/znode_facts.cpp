@@ -2,6 +2,7 @@
 #include "ui/views/kit/znode_facts.h"
 
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/markup.h"
 
 #include <QRegularExpression>
 
@@ -42,7 +43,7 @@ QString shortPathWord(const std::string& path) {
 QString quotedData(std::string_view data, qsizetype letters) {
     const QString text =
         QString::fromUtf8(data.data(), std::min<qsizetype>(std::ssize(data), 4 * letters + 4)).simplified();
-    return QLatin1Char('"') + (text.size() > letters ? text.left(letters) + QChar(u'…') : text) + QLatin1Char('"');
+    return QLatin1Char('"') + cutShort(text, letters + 1) + QLatin1Char('"');
 }
 
 QString joinedByDot(const QString& first, const QString& second) {

@@ -10,6 +10,7 @@
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/markup.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -22,7 +23,7 @@ namespace {
 /// An author's text can be of any length, but the bar must leave room for the view.
 QString textForGoalBar(const QString& text) {
     constexpr qsizetype kLongest = 500;
-    return (text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text).simplified();
+    return cutShort(text, kLongest + 1).simplified();
 }
 
 QString goalBarLine(const QString& heading, const QString& text) {

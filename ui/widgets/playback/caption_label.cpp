@@ -2,6 +2,7 @@
 #include "ui/widgets/playback/caption_label.h"
 
 #include "ui/drawing/scene/quantities.h"
+#include "ui/words/text/markup.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -47,7 +48,7 @@ void CaptionLabel::fitText() {
     };
     while (fitted.pixelSize() > m_fit.leastPixels && overflows()) fitted.setPixelSize(fitted.pixelSize() - 1);
     setToolTip(overflows() ? m_whole : QString());
-    while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
+    while (shown.size() > 10 && overflows()) shown = cutShort(shown, shown.size() * 19 / 20);
     m_pixels = fitted.pixelSize();
     setFont(fitted);
     showText(shown);

@@ -16,9 +16,7 @@ std::optional<TakenAction> undoableIn(const Progress& progress) {
 }
 
 QString nameOfTaken(const TakenAction& action, const Shell& shell) {
-    constexpr qsizetype kLongestShown = 60;
-    const QString words = actionWords(action.last.command, action.last.line, shell.progress().myIds);
-    return words.size() > kLongestShown ? words.left(kLongestShown) + QChar(0x2026) : words;
+    return actionWords(action.last.command, action.last.line, shell.progress().myIds);
 }
 
 void redoAction(Shell& shell) {

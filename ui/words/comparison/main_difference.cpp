@@ -4,6 +4,7 @@
 #include "engine/runs/compare/difference.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/markup.h"
 
 #include <algorithm>
 
@@ -140,8 +141,7 @@ private:
     static QString resultOf(const AnswerView& answer) {
         constexpr qsizetype kLongest = 24;
         if (answer.op != OpCode::GetData || answer.error != ErrorCode::Ok) return text(errorName(answer.error));
-        const QString data = text(answer.value).simplified();
-        return QStringLiteral("\"%1\"").arg(data.size() > kLongest ? data.left(kLongest - 1) + QChar(0x2026) : data);
+        return QStringLiteral("\"%1\"").arg(cutShort(text(answer.value).simplified(), kLongest));
     }
 
     QString life(const DifferenceKey& key) const {

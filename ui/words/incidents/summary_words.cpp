@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/incidents/summary_words.h"
 
+#include "ui/words/text/markup.h"
 #include "ui/words/text/real_words.h"
 
 #include <QCoreApplication>
@@ -83,8 +84,8 @@ QString serversText(const Incident& incident, const std::vector<MyId>& servers) 
 }
 
 QString inputText(const std::string& text, qsizetype most) {
-    QString whole = QString::fromStdString(text), shown;
-    if (whole.size() > most) whole = whole.left(whole[most].isLowSurrogate() ? most - 1 : most) + QChar(0x2026);
+    const QString whole = cutShort(QString::fromStdString(text), most + 1);
+    QString shown;
     for (const QChar c : whole) {
         const int code = c.unicode();
         const bool reordersText = (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);

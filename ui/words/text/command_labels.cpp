@@ -3,6 +3,7 @@
 #include "engine/zookeeper/ops/reconfig.h"
 #include "ui/words/text/command_text.h"
 #include "ui/words/text/command_words.h"
+#include "ui/words/text/markup.h"
 
 namespace zab {
 namespace {
@@ -163,9 +164,8 @@ QString lineWords(const std::string& line) {
 
 QString actionWords(const std::shared_ptr<const Command>& command, const std::string& line, const MyIds& ids) {
     constexpr qsizetype kLongest = 28;
-    QString words = command ? commandWords(*command, ids) : QString();
-    if (words.isEmpty()) words = QString::fromStdString(line);
-    return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
+    const QString words = command ? commandWords(*command, ids) : QString();
+    return cutShort(words.isEmpty() ? QString::fromStdString(line) : words, kLongest);
 }
 
 }  // namespace zab

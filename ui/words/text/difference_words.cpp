@@ -4,6 +4,7 @@
 #include "engine/runs/compare/difference.h"
 #include "ui/words/text/eureka_words.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/markup.h"
 #include "ui/words/text/recipe_words.h"
 
 #include <QCoreApplication>
@@ -45,10 +46,7 @@ private:
     static QString text(std::string_view s) { return QString::fromUtf8(s.data(), static_cast<qsizetype>(s.size())); }
     static QString zxid(Zxid z) { return text(toString(z)); }
     QString server(ServerId s) const { return s ? actorText(s, m_view.myIds) : tr("none"); }
-    static QString beginning(std::string_view s) {
-        const QString all = text(s.substr(0, 200)).simplified();
-        return all.size() > 32 ? all.left(31) + QChar(0x2026) : all;
-    }
+    static QString beginning(std::string_view s) { return cutShort(text(s.substr(0, 200)).simplified(), 32); }
     static QString few(const QStringList& names, qsizetype most = 5) {
         if (names.isEmpty()) return tr("none");
         return names.size() > most ? listText(names.mid(0, most)) + QStringLiteral(" +%1").arg(names.size() - most)

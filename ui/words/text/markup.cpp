@@ -11,4 +11,9 @@ QString asXmlText(const QString& text) {
     return QString::fromUtf8(text.toUtf8()).replace(control, QChar(QChar::ReplacementCharacter)).toHtmlEscaped();
 }
 
+QString cutShort(const QString& text, qsizetype most) {
+    if (text.size() <= most) return text;
+    return text.left(text[most - 1].isLowSurrogate() ? most - 2 : most - 1) + QChar(0x2026);
+}
+
 }  // namespace zab

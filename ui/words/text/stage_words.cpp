@@ -4,6 +4,7 @@
 #include "engine/simulator/lab/view_voting.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/markup.h"
 #include "ui/words/text/standalone.h"
 
 #include <QStringList>
@@ -231,8 +232,7 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
 QString holdingWord(const std::string& path, const std::string& data) {
     constexpr qsizetype kLetters = 24;
     if (data.empty()) return QString::fromStdString(path);
-    QString value = QString::fromStdString(data.substr(0, 5 * kLetters)).simplified();
-    if (value.size() > kLetters) value = value.left(kLetters) + QStringLiteral("…");
+    const QString value = cutShort(QString::fromStdString(data.substr(0, 5 * kLetters)).simplified(), kLetters + 1);
     return QString::fromStdString(path) + QStringLiteral(" = ") + value;
 }
 
