@@ -27,8 +27,6 @@ QString ordinalText(std::int64_t n) {
     return (last == 3 ? SweepText::tr("%1rd") : SweepText::tr("%1th")).arg(n);
 }
 
-QString fromLatin1View(std::string_view text) { return QString::fromLatin1(text.data(), std::ssize(text)); }
-
 QString requestPhrase(const RequestFault& fault) {
     const QString op = fault.op == OpCode::None ? SweepText::tr("request") : shownOp(fault.op);
     if (fault.path.empty()) return SweepText::tr("its %1 %2", "its second sync").arg(ordinalText(fault.nth), op);
@@ -87,7 +85,7 @@ QString faultClause(const RequestFault& fault) {
         case FaultKind::LoseRequest: return SweepText::tr("%1 is lost").arg(request);
         case FaultKind::LoseReply: return SweepText::tr("the reply to %1 is lost").arg(request);
         case FaultKind::FailWithError:
-            return SweepText::tr("%1 gets the error %2").arg(request, fromLatin1View(errorName(fault.error)));
+            return SweepText::tr("%1 gets the error %2").arg(request, QString::fromUtf8(errorName(fault.error)));
         case FaultKind::CrashBeforeCommit: return SweepText::tr("the leader crashes just before %1").arg(request);
         case FaultKind::CrashAfterCommit:
             return SweepText::tr("the leader crashes right after %1, and the reply is lost").arg(request);

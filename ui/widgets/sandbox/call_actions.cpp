@@ -83,8 +83,8 @@ bool takesCalls(const ClusterView& view, ActorId actor) {
 
 /// nullptr if that server is not running.
 const DataTree* treeOn(const ClusterView& view, ServerId server) {
-    const auto found = std::ranges::find(view.servers, server, &ServerView::id);
-    return found != view.servers.end() && takesCalls(view, server) ? &found->tree : nullptr;
+    const ServerView* found = serverIn(view, server);
+    return found && takesCalls(view, server) ? &found->tree : nullptr;
 }
 
 std::string freeChildOf(const DataTree& tree, std::string_view parent) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the mouse does in a view.
+#include "engine/core/base/find.h"
 #include "ui/features/plans/request_plan.h"
 #include "ui/views/all/all_view.h"
 #include "ui/views/locks/shown_recipe.h"
@@ -49,10 +50,7 @@ const LinkView* StageView::Private::link(ServerId a, ServerId b) const {
 }
 
 const PacketView* StageView::Private::packet(std::uint64_t sequence) const {
-    if (!view) return nullptr;
-    const auto it = std::find_if(view->packets.begin(), view->packets.end(),
-                                 [&](const PacketView& p) { return p.sequence == sequence; });
-    return it == view->packets.end() ? nullptr : &*it;
+    return view ? findBy(view->packets, sequence, &PacketView::sequence) : nullptr;
 }
 
 QRectF StageView::Private::paneOf(std::size_t pane) const { return splitPane(pane, kinds.size(), sceneSize()); }

@@ -40,10 +40,7 @@ QString partitionSentence(const Partition& partition, const MyIds& ids) {
     return CommandText::tr("A partition cut %1 off from the rest.").arg(actorsText(*smallest, ids));
 }
 
-QString partText(DiskPart part) {
-    const std::string_view name = diskPartName(part);
-    return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
-}
+QString partText(DiskPart part) { return QString::fromUtf8(diskPartName(part)); }
 
 /// Of a create, with its data and an ACL of its own.
 QString znodeOf(const Request& r) {

@@ -13,8 +13,6 @@ struct ObservedText {
     Q_DECLARE_TR_FUNCTIONS(ObservedText)
 };
 
-QString protocolWord(std::string_view word) { return QString::fromLatin1(word.data(), std::ssize(word)); }
-
 /// As the views show it, and as the logs have it.
 QString bothZxidForms(const std::optional<Zxid>& zxid) {
     if (!zxid) return ObservedText::tr("an unknown zxid");
@@ -31,14 +29,15 @@ QString withLoggedReason(const QString& sentence, const std::string& reason) {
 QString syncSentence(const Observation& seen) {
     const QString pattern = seen.had && seen.zxid ? ObservedText::tr("%1 synchronizes with %2 by %3, from %4 to %5.")
                                                   : ObservedText::tr("%1 synchronizes with %2 by %3.");
-    return filled(pattern, {serverText(seen.server), peerText(seen.peer), protocolWord(syncName(seen.sync)),
+    return filled(pattern, {serverText(seen.server), peerText(seen.peer), QString::fromUtf8(syncName(seen.sync)),
                             bothZxidForms(seen.had), bothZxidForms(seen.zxid)});
 }
 
 QString transactionSentence(const Observation& seen) {
-    const QString write = seen.op == OpCode::None
-                              ? ObservedText::tr("a failed write")
-                              : (protocolWord(opName(seen.op)) + ' ' + QString::fromStdString(seen.text)).trimmed();
+    const QString write =
+        seen.op == OpCode::None
+            ? ObservedText::tr("a failed write")
+            : (QString::fromUtf8(opName(seen.op)) + ' ' + QString::fromStdString(seen.text)).trimmed();
     if (seen.evidence.certainty == Certainty::Unknown)
         return filled(ObservedText::tr("Transaction %1 is logged, and may be committed: %2."),
                       {bothZxidForms(seen.zxid), write});
@@ -74,7 +73,7 @@ QString bareSentence(const Observation& seen) {
             if (seen.state == ServerState::Following && seen.peer != kNoServer)
                 return ObservedText::tr("%1 is FOLLOWING %2.").arg(server, peer);
             return ObservedText::tr("%1 is %2.", "a server and its state")
-                .arg(server, protocolWord(stateName(seen.state)));
+                .arg(server, QString::fromUtf8(stateName(seen.state)));
         case Observed::Serving:
             return seen.epoch > 0 ? ObservedText::tr("%1 serves clients in epoch %2.").arg(server).arg(seen.epoch)
                                   : ObservedText::tr("%1 serves clients.").arg(server);
