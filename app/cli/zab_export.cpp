@@ -14,7 +14,6 @@
 #include "ui/features/export/sequences.h"
 #include "ui/features/export/video.h"
 #include "ui/features/files/whole_file.h"
-#include "ui/words/text/engine_text.h"
 #include "ui/words/text/language.h"
 
 #include <QBuffer>

@@ -7,12 +7,10 @@
 #include "app/testing/sweep/queue_findings.h"
 #include "app/testing/sweep/request_findings.h"
 #include "app/testing/sweep/run_findings.h"
-#include "app/testing/sweep/watch_probe.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <span>
 
 namespace zab {
 namespace {

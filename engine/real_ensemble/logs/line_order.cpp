@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/line_order.h"
 
-#include <algorithm>
-#include <utility>
-
 namespace zab::real {
 
 void LineOrder::hold(std::string_view text) {

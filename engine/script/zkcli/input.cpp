@@ -6,7 +6,6 @@
 #include "engine/core/base/utf8.h"
 #include "engine/script/zkcli/invocation.h"
 #include "engine/script/zkcli/shell_line.h"
-#include "engine/zookeeper/tree/paths.h"
 
 #include <algorithm>
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/cases.h"
 
-#include "engine/core/base/one_of.h"
 #include "engine/simulator/verdicts/broken_parts.h"
 
 #include <algorithm>

@@ -3,8 +3,6 @@
 
 #include "engine/zookeeper/ops/reconfig.h"
 
-#include <algorithm>
-
 namespace zab {
 
 std::vector<Clause> membershipChanges(const EnsembleConfig& before, const EnsembleConfig& after) {

@@ -6,7 +6,6 @@
 #include "engine/simulator/world/history_end.h"
 
 #include <algorithm>
-#include <map>
 
 namespace zab {
 

@@ -3,7 +3,6 @@
 #include "engine/core/base/phrases.h"
 #include "engine/simulator/world/world.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace zab {

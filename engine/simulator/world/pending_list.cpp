@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/world/pending_list.h"
 
-#include <memory>
 #include <utility>
 
 namespace zab {

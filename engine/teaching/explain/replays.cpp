@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/explain/replays.h"
 
-#include "engine/core/base/one_of.h"
 #include "engine/simulator/facts/reach.h"
 #include "engine/simulator/world/command_traits.h"
 

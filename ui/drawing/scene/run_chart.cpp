@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/drawing/scene/run_chart.h"
 
-#include "engine/core/base/one_of.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 

@@ -14,7 +14,6 @@
 #include "ui/words/details/terminal_words.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/engine_text.h"
-#include "ui/words/text/event_text.h"
 #include "ui/words/text/experiment_words.h"
 #include "ui/words/text/verdict_words.h"
 

@@ -4,7 +4,6 @@
 #include <QByteArrayList>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace zab {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_facts.h"
 
-#include "ui/views/kit/parts.h"
-
 namespace zab::overview {
 namespace {
 

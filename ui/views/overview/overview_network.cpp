@@ -5,7 +5,6 @@
 #include "ui/views/kit/ping_pulse.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/ways.h"
-#include "ui/views/overview/ring.h"
 #include "ui/words/text/stage_words.h"
 
 #include <cmath>

@@ -3,7 +3,6 @@
 
 #include <QPolygonF>
 
-#include <algorithm>
 #include <cmath>
 #include <numbers>
 

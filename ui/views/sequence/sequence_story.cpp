@@ -10,9 +10,7 @@
 #include "ui/views/sequence/sequence_reader.h"
 #include "ui/views/timeline/timeline_strokes.h"
 #include "ui/words/text/command_words.h"
-#include "ui/words/text/event_text.h"
 #include "ui/words/text/fault_words.h"
-#include "ui/words/text/property_words.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 

@@ -2,7 +2,6 @@
 #include "ui/views/timeline/timeline.h"
 
 #include "engine/core/base/event_traits.h"
-#include "engine/real_ensemble/observed/observed_events.h"
 #include "engine/simulator/trace/aside.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"

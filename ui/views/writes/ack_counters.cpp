@@ -6,8 +6,6 @@
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/session_time.h"
-#include "ui/views/kit/znode_facts.h"
-#include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_facts.h"
 
-#include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
-#include "ui/views/kit/parts.h"
 
 #include <set>
 

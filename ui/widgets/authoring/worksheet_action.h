@@ -8,7 +8,6 @@
 #include <QObject>
 #include <QString>
 
-class QAction;
 class QWidget;
 
 namespace zab {

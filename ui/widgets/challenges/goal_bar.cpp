@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/challenges/goal_bar.h"
 
-#include "engine/teaching/explain/deciding_actions.h"
-#include "ui/bridge/sliced_job.h"
 #include "ui/widgets/challenges/win_drawer.h"
 #include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/details/answer_words.h"
-#include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/markup.h"
 

@@ -4,7 +4,6 @@
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/subject_explanation.h"
 #include "ui/bridge/sliced_job.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/command_words.h"

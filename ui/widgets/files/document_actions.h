@@ -8,8 +8,6 @@
 
 #include <QObject>
 
-class QAction;
-
 namespace zab {
 
 class Documents;

@@ -2,8 +2,6 @@
 #include "ui/widgets/sandbox/added_clients.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/words/text/command_words.h"
-#include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>

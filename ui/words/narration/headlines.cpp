@@ -2,14 +2,12 @@
 // The voice Headline: an event in the words of a first lecture, alone or as a link in a story.
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/teaching/badges/violation_clause.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/rule_words.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/fault_words.h"
-#include "ui/words/text/property_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>

@@ -8,7 +8,6 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/command_source.h"
-#include "ui/words/text/command_words.h"
 
 #include <algorithm>
 #include <array>

@@ -7,7 +7,6 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/property_words.h"
 
 #include <algorithm>
 

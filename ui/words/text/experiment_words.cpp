@@ -10,7 +10,6 @@
 #include "engine/simulator/world/command_traits.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/language.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
