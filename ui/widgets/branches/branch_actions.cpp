@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/branches/branch_actions.h"
 
+#include "engine/core/base/find.h"
 #include "engine/runs/document/sandbox.h"
 #include "engine/runs/playback/own_questions.h"
 #include "ui/features/course/curriculum.h"
@@ -158,11 +159,7 @@ QString BranchActions::title() const {
     return branch.kept ? branchName(branch) : m_shell.documents.title();
 }
 
-const BranchInfo* BranchActions::find(int id) const {
-    const std::vector<BranchInfo>& all = m_shell.progress().branches;
-    const auto found = std::ranges::find(all, id, &BranchInfo::id);
-    return found == all.end() ? nullptr : &*found;
-}
+const BranchInfo* BranchActions::find(int id) const { return findBy(m_shell.progress().branches, id, &BranchInfo::id); }
 
 int BranchActions::subject() const {
     const Progress& progress = m_shell.progress();

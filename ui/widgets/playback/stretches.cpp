@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/stretches.h"
 
+#include "engine/core/base/find.h"
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/shown_result.h"
@@ -84,9 +85,7 @@ const Stretch& Stretches::at(double x) const {
 }
 
 const BranchInfo* Stretches::runOf(const Stretch& stretch) const {
-    const std::vector<BranchInfo>& branches = m_shell.progress().branches;
-    const auto found = std::ranges::find(branches, stretch.otherRun, &BranchInfo::id);
-    return found == branches.end() ? nullptr : &*found;
+    return findBy(m_shell.progress().branches, stretch.otherRun, &BranchInfo::id);
 }
 
 const OwnQuestion* Stretches::questionOf(const Stretch& stretch) const {

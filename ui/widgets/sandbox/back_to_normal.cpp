@@ -2,6 +2,7 @@
 #include "ui/widgets/sandbox/back_to_normal.h"
 
 #include "ui/drawing/theme/icons.h"
+#include "ui/views/kit/parts.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -63,12 +64,10 @@ void offerBackToNormal(Shell& shell) {
             addBackToNormal(shell, *menu, {SetCallbackTime{client->id, {}}});
     });
     QObject::connect(&stage, &StageView::partMenuBegun, &shell, [&shell](QMenu* menu, const HitTarget& target) {
-        if (target.kind != HitKind::Link) return;
-        for (const LinkView& link : shell.bench.feed.view()->links) {
-            const SetLink normal = normalSettingsOf(link, shell.bench.client.scenario().network);
-            const bool isClicked = std::minmax(target.server, target.other) == std::minmax(link.a, link.b);
-            if (isClicked && presentSettingsOf(link) != normal) addBackToNormal(shell, *menu, {normal});
-        }
+        const LinkView* link = linkBetween(*shell.bench.feed.view(), target.server, target.other);
+        if (target.kind != HitKind::Link || !link) return;
+        const SetLink normal = normalSettingsOf(*link, shell.bench.client.scenario().network);
+        if (presentSettingsOf(*link) != normal) addBackToNormal(shell, *menu, {normal});
     });
 }
 

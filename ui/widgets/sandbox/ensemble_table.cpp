@@ -3,11 +3,11 @@
 
 #include "ui/features/plans/pasted_block.h"
 #include "ui/features/plans/situation_words.h"
+#include "ui/widgets/controls/frame_button.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QKeyEvent>
-#include <QStyle>
 
 namespace zab {
 namespace {
@@ -21,13 +21,6 @@ QString shownZxids(const std::vector<Zxid>& log) {
 /// Setting the same text again would move the cursor, and end what an input method is composing.
 void showTyped(QLineEdit& cell, const QString& text) {
     if (cell.text() != text) cell.setText(text);
-}
-
-void markAsFaulty(QWidget& part, bool isFaulty) {
-    if (part.property("isFaulty").toBool() == isFaulty) return;
-    part.setProperty("isFaulty", isFaulty);
-    part.style()->unpolish(&part);
-    part.style()->polish(&part);
 }
 
 bool isAboutApplied(SituationProblem::Kind kind) {
@@ -147,11 +140,11 @@ void EnsembleTable::refresh(const std::variant<StartingState, SituationProblem>&
         for (QWidget* part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
             part->setVisible(exists);
         if (exists) showRow(id, std::get_if<StartingState>(&outcome));
-        markAsFaulty(*row.name, isAtFault);
+        setStyleProperty(*row.name, "isFaulty", isAtFault);
         for (QLineEdit* cell : {row.last, row.applied}) {
             const bool isFaulty = isAtFault && isAboutApplied(problem->kind) == (cell == row.applied);
             cell->setAccessibleDescription(isFaulty ? m_problem->text() : QString());
-            markAsFaulty(*cell, isFaulty);
+            setStyleProperty(*cell, "isFaulty", isFaulty);
         }
         ++id.value;
     }

@@ -205,9 +205,8 @@ void FaultActions::onServer(bool mustRun, const std::function<Command(const Serv
 void FaultActions::cutLink() {
     const Selection& selected = m_shell.bench.lens.selection();
     if (selected.kind != Selection::Kind::Link) return askForLink();
-    for (const LinkView& link : m_shell.bench.feed.view()->links)
-        if (std::pair(link.a, link.b) == std::pair<ServerId, ServerId>(std::minmax(selected.server, selected.other)))
-            m_shell.bench.client.execute(toggleLink(link));
+    if (const LinkView* link = linkBetween(*m_shell.bench.feed.view(), selected.server, selected.other))
+        m_shell.bench.client.execute(toggleLink(*link));
 }
 
 void FaultActions::askForLink() {

@@ -42,13 +42,6 @@ std::optional<std::pair<QPointF, QSizeF>> treePanAt(const StageScene& scene, QPo
 
 const ServerView* StageView::Private::server(ServerId id) const { return view ? serverIn(*view, id) : nullptr; }
 
-const LinkView* StageView::Private::link(ServerId a, ServerId b) const {
-    if (!view) return nullptr;
-    const auto it =
-        std::find_if(view->links.begin(), view->links.end(), [&](const LinkView& l) { return l.a == a && l.b == b; });
-    return it == view->links.end() ? nullptr : &*it;
-}
-
 const PacketView* StageView::Private::packet(std::uint64_t sequence) const {
     return view ? findBy(view->packets, sequence, &PacketView::sequence) : nullptr;
 }

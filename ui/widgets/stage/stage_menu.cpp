@@ -286,7 +286,7 @@ QMenu* StageView::menuFor(const HitTarget& target) {
             break;
         case HitKind::Link:
             emit partMenuBegun(menu, target);
-            if (const LinkView* link = d->link(target.server, target.other)) d->fillLinkMenu(menu, *link);
+            if (const LinkView* link = linkBetween(*d->view, target.server, target.other)) d->fillLinkMenu(menu, *link);
             break;
         case HitKind::Packet:
             if (const PacketView* packet = d->packet(target.sequence)) d->fillPacketMenu(menu, *packet);

@@ -64,7 +64,6 @@ struct StageView::Private {
     void paintFocus(QPainter& painter) const;
 
     const ServerView* server(ServerId id) const;
-    const LinkView* link(ServerId a, ServerId b) const;
     const PacketView* packet(std::uint64_t sequence) const;
     /// Which of `kinds` is at that point, and where it is.
     std::size_t paneAt(QPointF point) const;
