@@ -16,7 +16,6 @@ LectureCues lectureCuesAt(const Progress& progress) {
         const Say* text = textOf(statement);
         if (!text) continue;
         if (++texts == progress.beat + 1) cues.next = lessonText(text->text);
-        if (texts == progress.beat + 2) cues.afterNext = lessonText(text->text);
     }
     return cues;
 }
