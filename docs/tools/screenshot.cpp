@@ -35,7 +35,6 @@ public:
     Photographer() {
         m_look.setMode(Appearance::modeByName(QStringLiteral("light")));
         m_look.setLanguage(QStringLiteral("en"));
-        QSettings().setValue("practice/draw", 1);  // Otherwise each picture would show another problem.
         makeWindow();
         m_window->documents().openReadyLesson();
         rest();

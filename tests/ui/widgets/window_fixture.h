@@ -16,6 +16,7 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QMenu>
+#include <QSettings>
 #include <QtTest>
 
 #include <memory>
@@ -34,6 +35,8 @@ protected:
 
     /// Shown and active, at the smallest size that the design is for, with nothing open and nothing animated.
     void makeWindow(const QSize& size = {1366, 768}) {
+        // Otherwise, each run would draw other problems.
+        if (!QSettings().contains("practice/draw")) QSettings().setValue("practice/draw", 1);
         m_window = std::make_unique<MainWindow>(m_look);
         m_window->resize(size);
         part<TwinStages>().setAnimated(false);

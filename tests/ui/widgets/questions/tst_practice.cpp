@@ -9,6 +9,7 @@
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/inspect/details_panel.h"
+#include "ui/widgets/questions/study_mode.h"
 
 #include <QTextBrowser>
 

@@ -7,6 +7,7 @@
 #include "ui/widgets/classroom/phone_room.h"
 #include "ui/widgets/classroom/presenter_strip.h"
 #include "ui/widgets/classroom/presenter_votes.h"
+#include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/words/narration/step_caption.h"
 
@@ -159,7 +160,8 @@ private slots:
     }
 
     void aPhoneVotesForTheSixthOptionOfAProblem() {
-        trigger("problem.election");
+        QVERIFY(part<ShareCodes>().open("#problem=election&seed=7"));
+        rest();
         trigger("phones");
         click("phoneStart");
         SocketPhone phone(part<PhoneRoom>().url());
