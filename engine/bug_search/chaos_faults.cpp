@@ -130,6 +130,8 @@ void ChaosRun::machineFault(Fault fault) {
     }
 }
 
+static_assert(std::variant_size_v<AnyCommand> == 52, "Decide whether chaos testing should draw the new command, and then update this count.");
+
 void ChaosRun::packetFault(Fault fault) {
     std::vector<std::uint64_t> numbers;
     m_lab.world().pending().forEach([&](const PendingInput& in) {

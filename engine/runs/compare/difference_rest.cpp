@@ -37,6 +37,9 @@ void addEurekaState(StateDigest& d, const EurekaServer& server) {
     for (const PeerNode& peer : server.peers()) d.add(peer.waiting());
 }
 
+static_assert(std::variant_size_v<AnyCommand> == 52,
+              "If the new command changes the state of a host, add that below, and then update this count.");
+
 void addRestOfServer(RestOfWorld& rest, const World& world, ServerId s, int commonServers) {
     const Host& h = world.host(s);
     StateDigest d = StateDigest::brief();

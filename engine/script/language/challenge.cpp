@@ -52,6 +52,9 @@ void addSolutionLine(Challenge& challenge, const Statement& line, const Scenario
 
 std::span<const MoveWords> allMoveWords() { return kMoveWords; }
 
+static_assert(std::variant_size_v<AnyCommand> == 52,
+              "Decide below whether a challenge can allow the new command, and then update this count.");
+
 std::optional<ChallengeMove> moveKindOf(const Command& command) {
     if (const auto* call = std::get_if<ClientCall>(&command)) return moveKindOfRequest(call->request);
     if (isOneOf<CrashServer>(command)) return ChallengeMove::Crash;

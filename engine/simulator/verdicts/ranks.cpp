@@ -54,6 +54,10 @@ bool isPassing(ClauseId id) {
     return std::ranges::count(kIds, usualWordingOf(id)) > 0 || isAboutSetting(id);
 }
 
+static_assert(
+    std::variant_size_v<AnyCommand> == 52,
+    "Give the clauses of the new command a topic in result_topics.cpp, list those of a setting below, and then update this count.");
+
 bool isAboutSetting(ClauseId id) {
     using enum ClauseId;
     // clang-format off

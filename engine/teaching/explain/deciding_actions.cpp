@@ -19,6 +19,9 @@ using Faults = std::vector<Replays::Fault>;
 
 // --- Which facts name which faults -----------------------------------------------------------------------------------
 
+static_assert(std::variant_size_v<AnyCommand> == 52,
+              "If a reason lists the servers that have the new fault, add it below, and then update this count.");
+
 /// The server, if the fault is of the kind that the clause lists servers for.
 ServerId serverListed(const Command& fault, const Clause& clause) {
     const ClauseId id = clause.id;

@@ -14,6 +14,9 @@
 namespace zab {
 namespace {
 
+static_assert(std::variant_size_v<AnyCommand> == 52,
+              "Give a new fault its menu entry in ui/widgets/stage and its reset below, and then update this count.");
+
 std::vector<Command> resetsOfServer(const ServerView& server, const ClusterView& view, const Scenario& normal) {
     std::vector<Command> resets;
     if (server.fsyncLatency != normal.disk.fsync)
