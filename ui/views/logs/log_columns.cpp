@@ -9,7 +9,7 @@ namespace {
 
 constexpr double kWidestLogColumn = 13, kFoldedLogColumn = 3.2;
 
-enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest };
+enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest, Selected };
 
 /// The most important first.
 std::vector<Zxid> rankedZxidsOf(const ViewInput& in, const std::vector<LogRow>& rows) {
@@ -32,6 +32,8 @@ std::vector<Zxid> rankedZxidsOf(const ViewInput& in, const std::vector<LogRow>& 
     if (ranks.empty()) return {};
     ranks.rbegin()->second = ColumnRank::Newest;
     if (const auto focused = focusedEntryOf(in); focused && ranks.contains(*focused)) add(*focused, ColumnRank::Newest);
+    if (in.options.selected.kind == HitKind::LogCell && ranks.contains(in.options.selected.zxid))
+        add(in.options.selected.zxid, ColumnRank::Selected);
     if (ranks.contains(in.cluster.committed)) add(in.cluster.committed, ColumnRank::EndOfLog);
     std::vector<Zxid> zxids;
     zxids.reserve(ranks.size());

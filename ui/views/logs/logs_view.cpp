@@ -40,16 +40,6 @@ QString recoveryWordOf(const LogRow& row, const MyIds& ids) {
         .arg(QString::fromLatin1(syncName(row.recovery.mode).data()), serverWord(row.recovery.leader, ids));
 }
 
-/// The one that the step is about, or else one that is under way; nullptr if there is none.
-const LogRow* featuredRecoveryOf(const ViewInput& in, const std::vector<LogRow>& rows) {
-    if (!in.shows(Detail::Sync)) return nullptr;
-    const auto row = std::ranges::max_element(rows, {}, [&in](const LogRow& one) {
-        const bool isFocus = in.focus && (in.isFocus(one.server->id) || in.focus->peer == ActorId(one.server->id));
-        return std::tuple(one.recovery.mode != SyncMode::None, !one.recovery.isOver, isFocus);
-    });
-    return row->recovery.mode == SyncMode::None ? nullptr : &*row;
-}
-
 /// An answer speaks of the logs as they were at its question, so a log that has caught up since says where it ended.
 bool tellsOldEnd(const ViewInput& in, const LogRow& row) {
     return in.isPlain() && in.shows(Detail::Zxids) && !in.options.evidence.empty() && row.recovery.isOver &&
@@ -82,10 +72,7 @@ void drawLogsFooter(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
     const bool hasOnlyZxids = std::ranges::any_of(rows, [](const LogRow& row) { return !row.server->known.hasTree; });
     canvas.begin(keyOf("recovery"));
     double used = 0;
-    if (const LogRow* recovering = featuredRecoveryOf(in, rows))
-        used = canvas.text(line, {recoverySentenceOf(*recovering, in.cluster.myIds), {}},
-                           {TextSize::Small, FontRole::Strong});
-    else if (in.cluster.source == ViewSource::Logs && hasOnlyZxids)
+    if (in.cluster.source == ViewSource::Logs && hasOnlyZxids)
         used = canvas.text(line, {ViewText::tr("Without data directories, only a few zxids are known."), {}},
                            softType(canvas));
     if (hasLegend) drawLogCellLegend(canvas, in, rows, line.adjusted(used + 1, 0, 0, 0));
@@ -110,7 +97,9 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     double tag = 0;
     const bool hasOldEnd = std::ranges::any_of(rows, [&in](const LogRow& row) { return tellsOldEnd(in, row); });
     if (hasOldEnd) tag = 4.4;
-    if (featuredRecoveryOf(in, rows)) tag = lanes.width() >= 50 ? 7.8 : std::max(tag, 3.9);
+    const auto recovers = [](const LogRow& row) { return row.recovery.mode != SyncMode::None; };
+    if (in.shows(Detail::Sync) && std::ranges::any_of(rows, recovers))
+        tag = lanes.width() >= 50 ? 7.8 : std::max(tag, 3.9);
     const std::vector<LogColumn> columns =
         logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, in, rows, roster));
     const ServerView* leader = shownLeader(in);

@@ -295,7 +295,7 @@ private slots:
             ExportedRun run(OpenDocument{1, documentOf(scriptOf(script))});
             const QString printed = withoutSpaces(textOn(handoutPages(
                 lectureOf(run, {}, Prelude::InWords), {}, QPageSize(QPageSize::A4), [](double) { return true; })));
-            const QRegularExpression catchUp("Experiment1b.*S1started.*DIFF:S1got.*S1joinedS5.*Experiment(1c|2):");
+            const QRegularExpression catchUp("Experiment1b.*S1started.*DIFFfromS5.*S1joinedS5.*Experiment(1c|2):");
             QVERIFY2(printed.contains(catchUp) && printed.count("Experiment") == 3, qPrintable(printed));
         }
     }

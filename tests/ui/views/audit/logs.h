@@ -107,10 +107,6 @@ inline void auditRecoveries(const Picture& p) {
             R"((\w+) from (S\d+))", plan ? spell(syncName(fields::Sync{*plan}.mode()), plan->actor) : QString());
         if (!plan || !p.isRoomy) continue;
         const fields::Sync sync{*plan};
-        if (p.all("recovery of").size() == 1)
-            p.one("recovery")
-                .reads<"a recovery's sentence has its learner and its leader">(
-                    R"((\w+): (S\d+) .* (S\d+))", spell(syncName(sync.mode()), plan->peer, plan->actor));
         for (const Item& cell : p.all("entry"))
             if (cell.server() == tag.server())
                 cell.saysOnlyIf<"only what a learner lacked is copied">(
