@@ -104,12 +104,13 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     double used = canvas.text(line, {title.arg(id), id, {}}, type);
     if (used == 0) used = canvas.userText(line, id, type);
     // A question may ask for that very number.
-    if (hidden == 0 && (in.isPlain() || isQuestionOpen(in))) return;
-    const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hidden)
-                                      : ViewText::tr("needs %n ACKs", nullptr, leader.needed);
-    canvas.text(line.adjusted(used + 0.5, 0.1, 0, 0),
-                {remark, hidden > 0 ? QStringLiteral("+%1").arg(hidden) : QString(), {}},
-                {TextSize::Small, FontRole::Body, Qt::AlignRight});
+    const bool tellsQuorum = !in.isPlain() && !isQuestionOpen(in);
+    const QString quorum = ViewText::tr("needs %n ACKs", nullptr, leader.needed);
+    const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
+    const QRectF rest = line.adjusted(used + 0.5, 0.1, 0, 0);
+    const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};
+    if (hidden > 0) canvas.text(rest, {more, tellsQuorum ? quorum : plus, plus, {}}, small);
+    else if (tellsQuorum) canvas.text(rest, {quorum, {}}, small);
 }
 
 }  // namespace
