@@ -38,6 +38,8 @@ GuideRun::GuideRun(Shell& shell, QObject* parent) : QObject(parent), m_shell(she
         m_entry = nullptr;
         m_shell.mode.set(&WindowState::isRunOfGuide, false);
     });
+    shell.addViewState([this](ViewState& view) { view.entry = m_entry ? m_entry->id : ""; },
+                       [this](const ViewState& view) { resume(guideEntryNamed(QString::fromStdString(view.entry))); });
     // One press too many must not take the evidence away.
     shell.part<RunActions>().addGate([this] {
         const Progress& progress = m_shell.progress();
@@ -57,8 +59,19 @@ void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::* caption, bool i
     if (script->others.empty()) m_shell.documents.openBeside(std::move(*script), replaces);
     else if (!m_shell.documents.open(entry.path())) return;
     for (int i = 0; i < (*place).*caption; ++i) m_shell.bench.client.nextBeat();
+    begin(entry, *place, isInWalk);
+}
+
+// A reload and a share code bring back the run, and only name its entry.
+void GuideRun::resume(const GuideEntry* entry) {
+    const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
+    if (const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, *entry) : std::nullopt)
+        begin(*entry, *place, false);
+}
+
+void GuideRun::begin(const GuideEntry& entry, const GuidePlace& place, bool isInWalk) {
     m_entry = &entry;
-    m_place = *place;
+    m_place = place;
     m_guess.reset();
     m_wasAnswered = false;
     m_isInWalk = isInWalk;

@@ -37,6 +37,8 @@ signals:
 
 private:
     void openAt(const GuideEntry& entry, int GuidePlace::* caption, bool isInWalk);
+    void resume(const GuideEntry* entry);
+    void begin(const GuideEntry& entry, const GuidePlace& place, bool isInWalk);
     void follow();
     void tell(bool isAnswered);
 

@@ -162,6 +162,20 @@ private slots:
         QVERIFY(!part<ShareCodes>().open("#guide=nothing"));
     }
 
+    void aShareCodeBringsBackTheClaimOfItsRun() {
+        begin();
+        m_page->open(guideEntryNamed("old-leader-never"));
+        pageButton("guess0")->click();
+        playTo(2);
+        trigger("share.copy");
+        const QString code = QGuiApplication::clipboard()->text();
+        dropWindow();
+        begin();
+        QVERIFY(part<ShareCodes>().open(code));
+        rest();
+        QVERIFY2(caption().startsWith("This claim is wrong. Write instead:"), qPrintable(caption()));
+    }
+
     void aStudentCanActOnTheEvidence() {
         begin();
         m_page->open(guideEntryNamed("others-follow"));
