@@ -26257,10 +26257,6 @@ Screenshots: %1, saved in %2</source>
         <translation>视图中的 Tab 键和方向键</translation>
     </message>
     <message>
-        <source>Auto</source>
-        <translation>自动</translation>
-    </message>
-    <message>
         <source>Switches views automatically to match the lesson or your actions, until you choose a view yourself</source>
         <translation>视图随课程或操作自动切换，手动选择视图后停止</translation>
     </message>
@@ -26590,10 +26586,6 @@ Screenshots: %1, saved in %2</source>
         <translation>开始或继续为 ZooKeeper 新手准备的学习路线</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
         <source>Show everything</source>
         <translation>显示全部</translation>
     </message>
@@ -26840,6 +26832,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Retry missed questions</source>
         <translation>重做答错的问题</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Opens the details, the timeline, the plots, the console, and more</source>
+        <translation>打开详情、时间线、曲线图、控制台等面板</translation>
+    </message>
+    <message>
+        <source>Menu</source>
+        <translation>菜单</translation>
+    </message>
+    <message>
+        <source>Full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>Auto-switch</source>
+        <translation>自动切换视图</translation>
     </message>
 </context>
 <context>
@@ -28276,6 +28288,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 are still there.</source>
         <translation>%1 都还在。</translation>
+    </message>
+    <message>
+        <source>About %1</source>
+        <translation>看%1</translation>
     </message>
 </context>
 <context>
@@ -38923,14 +38939,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>增加一台 observer（O）</translation>
     </message>
     <message>
-        <source>Create (Enter)</source>
-        <translation>创建（Enter）</translation>
-    </message>
-    <message>
-        <source>Cancel (Esc)</source>
-        <translation>取消（Esc）</translation>
-    </message>
-    <message>
         <source>Or press %1</source>
         <translation>也可按 %1</translation>
     </message>
@@ -38961,6 +38969,14 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>The open ensemble&apos;s table</source>
         <translation>当前集群的表格</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -39676,6 +39692,14 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>✓ You won.</source>
         <translation>✓ 你赢了！</translation>
+    </message>
+    <message>
+        <source>Allowed: %1.</source>
+        <translation>允许的操作：%1。</translation>
+    </message>
+    <message>
+        <source>Touch and hold a card or a link.</source>
+        <translation>长按卡片或链路即可操作。</translation>
     </message>
 </context>
 <context>
@@ -40683,10 +40707,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Go back (Alt+Left)</source>
         <translation>后退（Alt+Left）</translation>
-    </message>
-    <message>
-        <source>Find (Ctrl+F)</source>
-        <translation>查找（Ctrl+F）</translation>
     </message>
     <message>
         <source>Find</source>

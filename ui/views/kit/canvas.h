@@ -55,7 +55,7 @@ public:
     static constexpr QSizeF kSmallestArea{44, 19};
     /// On a phone it shrinks only to this size, and the view has to work in as few as kNarrowestWidth em.
     static constexpr int kPhonePixels = 12;
-    static constexpr double kNarrowestWidth = 30;
+    static constexpr double kNarrowestWidth = 29;
 
     /// If `hasWords` is set, things get their accessible names, which take as long to build as the picture.
     /// StageOptions explains `lostWidth`. A `zoom` below 1 makes everything smaller, even the smallest text.

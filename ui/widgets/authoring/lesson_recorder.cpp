@@ -210,7 +210,8 @@ void LessonRecorder::placeBeside() {
 /// could not click a server under the recorder.
 void LessonRecorder::makeRoom() {
     const QRect mine = frameGeometry(), its = m_window.geometry();
-    const bool liesOnEdge = isVisible() && mine.intersects(its) && mine.right() + mine.width() / 4 > its.right();
+    const bool liesOnEdge =
+        isVisible() && mine.intersects(its) && !mine.contains(its) && mine.right() + mine.width() / 4 > its.right();
     const int spare = its.width() / 2;
     m_window.setContentsMargins(0, 0, liesOnEdge ? std::clamp(its.right() + 1 - mine.left(), 0, std::max(0, spare)) : 0,
                                 0);
@@ -397,7 +398,7 @@ void LessonRecorder::refreshVerdict() {
     // The editor needs more room for a question. With no item selected, the list takes all the room.
     const int share = !item ? 0 : item->entry.kind == Say::Kind::Question ? 4 : 1;
     m_scroll->setVisible(share > 0);
-    auto* column = static_cast<QVBoxLayout*>(layout());
+    auto* column = static_cast<QVBoxLayout*>(m_list->parentWidget()->layout());
     if (column->stretch(column->indexOf(m_scroll)) != share)
         QTimer::singleShot(0, m_list, [this] { m_list->scrollTo(m_list->currentIndex()); });
     column->setStretchFactor(m_list, 2);

@@ -6,6 +6,7 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/markup.h"
 
 #include <QBoxLayout>
@@ -49,7 +50,7 @@ GoalBar::GoalBar(Shell& shell)
     addActions();
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
-    row->addWidget(m_goal, 1);
+    row->setAlignment(Qt::AlignLeft);
     row->addWidget(m_moves);
     const auto addButton = [row](QAction& action) {
         auto* button = new FrameButton(action);
@@ -62,12 +63,16 @@ GoalBar::GoalBar(Shell& shell)
     m_why = addButton(shell.actions.action("challenge.why"));
     m_share = addButton(shell.actions.action("share.copy"));
     m_next = addButton(shell.actions.action("challenge.next"))->asPrimary();
-    addButton(shell.actions.action("run.restart"));
-    addButton(*shell.actions.menu("challenges").menuAction())->setPopupMode(QToolButton::InstantPopup);
+    m_restart = addButton(shell.actions.action("run.restart"));
+    m_others = addButton(*shell.actions.menu("challenges").menuAction());
+    m_others->setPopupMode(QToolButton::InstantPopup);
+    m_head = new QHBoxLayout;
+    m_head->setSpacing(4);
+    m_head->addWidget(m_goal, 1);
+    m_head->addLayout(row);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(14, 6, 8, 7);
     column->setSpacing(0);
-    column->addLayout(row);
+    column->addLayout(m_head);
     column->addWidget(m_text);
     hide();
     connect(&shell, &Shell::refreshed, this, &GoalBar::refresh);
@@ -125,9 +130,14 @@ void GoalBar::refresh() {
         QStringLiteral(
             "* { font-size: %1px; } QLabel#goalText { font-size: %2px; } QLabel#goal { font-size: %3px; font-weight: 700; }")
             .arg(layout.controlTextPixels)
-            .arg(layout.textPixels * 15 / 14)
-            .arg(layout.textPixels * 9 / 7);
-    if (sheet != styleSheet()) setStyleSheet(sheet);
+            .arg(layout.textPixels * (layout.isSmall ? 13 : 15) / 14)
+            .arg(layout.textPixels * (layout.isSmall ? 15 : 18) / 14);
+    m_head->setDirection(layout.isPhone ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    this->layout()->setContentsMargins(layout.isSmall ? QMargins(8, 2, 4, 2) : QMargins(14, 6, 8, 7));
+    if (sheet != styleSheet()) {
+        setStyleSheet(sheet);
+        showAttempt();
+    }
     if (m_shell.picture.isBehind()) return;
     const Attempt before = std::exchange(m_attempt, m_shell.progress().attempt.value_or(Attempt()));
     if (m_attempt == before) return;
@@ -153,7 +163,10 @@ void GoalBar::showAttempt() {
                                              : tr("Moves: %1").arg(m_attempt.moves));
     const QString remember =
         challenge.remember.empty() ? QString() : goalBarLine(tr("Remember:"), lessonText(challenge.remember));
-    m_text->setText(isWon ? remember : statusText() + noteText());
+    // A phone has room for one text, and for the buttons that the student needs now.
+    const bool isSmall = m_shell.mode.layout().isSmall;
+    const bool hasRoomForStatus = !isSmall || noteText().isEmpty() || !m_attempt.foul.empty();
+    m_text->setText(isWon ? remember : (hasRoomForStatus ? statusText() : QString()) + noteText());
     const QString allowed = goalBarLine(tr("Allowed:"), engineSentence(challenge.allowedWords()));
     const QString more = QTextDocumentFragment::fromHtml(isWon ? remember : allowed + noteText()).toPlainText();
     m_wordsForClass = (m_goal->text() + QStringLiteral(" · ") + m_moves->text() + u'\n' + more).trimmed();
@@ -163,7 +176,10 @@ void GoalBar::showAttempt() {
     m_impossible->setVisible(!isWon && !challenge.isRuleDisabled && !offersToDisableRule());
     m_disable->setVisible(offersToDisableRule());
     m_why->setVisible(isWon);
-    m_share->setVisible(isWon);
+    m_share->setVisible(isWon && !isSmall);
+    m_moves->setVisible(!isSmall);
+    m_restart->setVisible(!isSmall || !offersToDisableRule());
+    m_others->setVisible(!isSmall);
     m_next->setVisible(isWon);
     // The bar is shown last, or the frame may keep a height that it measured while the bar was half filled.
     layout()->activate();
@@ -175,11 +191,15 @@ QString GoalBar::statusText() const {
     if (!m_attempt.foul.empty())
         return goalBarLine(tr("This run has a move that does not count, so it cannot win."),
                            engineSentence(m_attempt.foul));
-    const QString advice = m_attempt.moves == 0
-                               ? tr("Right-click a server, a client, or a link to see what you can do to it.")
-                           : m_attempt.moves == challenge.mostMoves
-                               ? tr("No moves are left. Click Play to see what happens, or Undo to take one back.")
-                               : tr("Make another move, click Play to let time pass, or click Back to act earlier.");
+    if (m_shell.mode.layout().isSmall) {
+        const QString allowed = tr("Allowed: %1.").arg(engineSentence(challenge.allowedWords()));
+        const QString how = m_attempt.moves == 0 ? tr("Touch and hold a card or a link.") : QString();
+        return goalBarLine(m_moves->text() + QStringLiteral(" ·"), paragraphText({allowed, how}).trimmed());
+    }
+    QString advice = tr("Make another move, click Play to let time pass, or click Back to act earlier.");
+    if (m_attempt.moves == 0) advice = tr("Right-click a server, a client, or a link to see what you can do to it.");
+    else if (m_attempt.moves == challenge.mostMoves)
+        advice = tr("No moves are left. Click Play to see what happens, or Undo to take one back.");
     return goalBarLine(tr("Allowed:"), tr("%1. %2").arg(engineSentence(challenge.allowedWords()), advice));
 }
 

@@ -6,6 +6,7 @@
 
 #include <QFrame>
 
+class QBoxLayout;
 class QLabel;
 
 namespace zab {
@@ -36,7 +37,8 @@ private:
     Shell& m_shell;
     QLabel *m_goal, *m_moves, *m_text;
     FrameButton *m_hint = nullptr, *m_impossible = nullptr, *m_disable = nullptr, *m_why = nullptr, *m_share = nullptr,
-                *m_next = nullptr;
+                *m_next = nullptr, *m_restart = nullptr, *m_others = nullptr;
+    QBoxLayout* m_head = nullptr;
     Attempt m_attempt;  ///< as shown; without a challenge while the bar is hidden
     QString m_wordsForClass;
     Note m_note = Note::None;

@@ -69,7 +69,7 @@ QSize FrameButton::sizeHint() const {
 }
 
 QSize FrameButton::minimumSizeHint() const {
-    if (m_closes || m_ems > 0) return sizeHint();
+    if (m_closes) return sizeHint();
     return {contentWidth() + fontInfo().pixelSize(), sizeHint().height()};
 }
 

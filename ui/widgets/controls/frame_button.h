@@ -23,7 +23,7 @@ public:
 
     /// Fills the button to mark it as the one that most users want next.
     FrameButton* asPrimary();
-    /// Sets a minimum width in multiples of the text height, so that a new label does not move the neighbors.
+    /// Sets its usual width in multiples of the text height, so that a new label does not move the neighbors.
     FrameButton* withWidth(double ems);
     FrameButton* withLook(Look look);
 

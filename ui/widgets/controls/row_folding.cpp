@@ -3,6 +3,7 @@
 
 #include <QBoxLayout>
 #include <QEvent>
+#include <QVariant>
 #include <QWidget>
 
 #include <algorithm>
@@ -57,5 +58,18 @@ private:
 }  // namespace
 
 void foldWhenCrowded(QWidget& part, QWidget& row, QBoxLayout& column) { new RowFolder(part, row, column); }
+
+void stackWideRows(QWidget& content, int width) {
+    constexpr const char* kIsStacked = "isStacked";
+    constexpr int kMostParts = 6;  // A column of more would fill the screen.
+    // A row's minimum depends on those inside it, so the innermost come first.
+    const QList<QBoxLayout*> rows = content.findChildren<QBoxLayout*>();
+    std::for_each(rows.rbegin(), rows.rend(), [width](QBoxLayout* row) {
+        if (row->direction() != QBoxLayout::LeftToRight && !row->property(kIsStacked).toBool()) return;
+        row->setDirection(QBoxLayout::LeftToRight);
+        row->setProperty(kIsStacked, row->minimumSize().width() > width && row->count() <= kMostParts);
+        if (row->property(kIsStacked).toBool()) row->setDirection(QBoxLayout::TopToBottom);
+    });
+}
 
 }  // namespace zab

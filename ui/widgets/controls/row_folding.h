@@ -11,4 +11,7 @@ namespace zab {
 /// a row of its own at the end of `column`.
 void foldWhenCrowded(QWidget& part, QWidget& row, QBoxLayout& column);
 
+/// Turns each row inside `content` that needs more than `width` into a column, and back into a row once it fits.
+void stackWideRows(QWidget& content, int width);
+
 }  // namespace zab

@@ -196,7 +196,7 @@ void ExportDialog::showKind() {
     // Unused fields are hidden, because even a grayed-out range would suggest that an image covers the whole run.
     const auto offer = [this](QWidget* field, bool isOffered) {
         field->setEnabled(isOffered);
-        qobject_cast<QFormLayout*>(layout())->setRowVisible(field, isOffered);
+        findChild<QFormLayout*>()->setRowVisible(field, isOffered);
     };
     offer(m_from, kind.hasRange);
     offer(m_to, kind.hasRange);

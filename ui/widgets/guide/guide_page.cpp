@@ -139,7 +139,7 @@ GuidePage::GuidePage(Shell& shell)
 void GuidePage::build() {
     m_back = new FrameButton;
     m_back->setObjectName(QStringLiteral("guideBack"));
-    m_title = new QLabel;
+    m_title = new ElidedLabel;
     m_title->setObjectName(QStringLiteral("guideTitle"));
     m_count = new ElidedLabel;
     m_count->setObjectName(QStringLiteral("soft"));
@@ -160,7 +160,7 @@ void GuidePage::build() {
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
 
     auto* head = new QHBoxLayout;
-    head->setSpacing(14);
+    head->setSpacing(8);
     head->addWidget(m_back);
     head->addWidget(m_title);
     head->addWidget(m_count, 1);
@@ -200,7 +200,7 @@ QWidget* GuidePage::makeEntryCard() {
         FrameButton* button = m_guesses.emplace_back(new FrameButton);
         button->setObjectName(QStringLiteral("guess%1").arg(static_cast<int>(guess)));
         connect(button, &QToolButton::clicked, this, [this, guess] { judge(guess); });
-        buttons->addWidget(button->asPrimary()->withWidth(6));
+        buttons->addWidget(button->asPrimary());
     }
     buttons->addWidget(m_show = (new FrameButton)->asPrimary());
     buttons->addWidget(m_predict = new FrameButton);
@@ -255,15 +255,17 @@ void GuidePage::dress() {
                               "QTreeView::item { padding: 4px 8px; } QLineEdit { padding: 7px; }"
                               "QTextBrowser { border: 0; }")
                               .arg(em)
-                              .arg(em * 8 / 5);
+                              .arg(window.isSmall ? em : em * 8 / 5);
     if (sheet != styleSheet()) setStyleSheet(sheet);
-    layout()->setContentsMargins(window.isPhone ? QMargins(8, 8, 8, 8) : QMargins(24, 14, 24, 20));
+    layout()->setContentsMargins(window.isSmall ? QMargins(6, 6, 6, 6) : QMargins(24, 14, 24, 20));
     m_body->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_body->setStretch(0, window.isUpright || window.isPresenting() ? 2 : 3);
+    m_body->setStretch(0, window.isUpright || window.isSmall || window.isPresenting() ? 2 : 3);
     // The window's messages appear at the bottom, where they would cover the buttons.
-    m_answer->parentWidget()->layout()->setContentsMargins(16, 14, 16,
-                                                           window.isUpright || window.fullScreen ? 16 : 7 * em);
+    const QMargins roomy(16, 14, 16, window.isUpright || window.fullScreen ? 16 : 7 * em);
+    m_answer->parentWidget()->layout()->setContentsMargins(window.isSmall ? QMargins(6, 4, 6, 6) : roomy);
     m_back->setText(m_isFromHome ? tr("Home") : tr("Back to the run"));
+    m_count->setVisible(!window.isPhone);
+    m_list->setColumnHidden(1, window.isSmall);
     m_title->setText(tr("Study guide"));
     m_count->setText(judgedClaimsText(isForClass()));
     m_teach->setText(tr("Teach the note"));

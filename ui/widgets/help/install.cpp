@@ -96,8 +96,8 @@ void installHelp(Shell& shell) {
                  .keys = "F2",
                  .menu = {"help", 11}},
                 [&shell] {
-                    const bool isEnlarged = shell.mode.layout().hasClassWindow;
-                    (new LegendDialog(shell.bench.appearance.theme(), &shell.window, isEnlarged))->open();
+                    const bool hasOneColumn = shell.mode.layout().hasClassWindow || shell.mode.layout().isSmall;
+                    (new LegendDialog(shell.bench.appearance.theme(), &shell.window, hasOneColumn))->open();
                 });
     actions.add(
         {.id = "help.keys",

@@ -95,7 +95,7 @@ void ManualWindow::load() {
     for (const ManualPage& page : manualPages(m_appearance.language())) m_pages->addItem(page.title, page.name);
     m_back->setText(tr("Back"));
     if (!platform::kIsBrowser) m_back->setToolTip(tr("Go back (Alt+Left)"));
-    m_find->setPlaceholderText(tr("Find (Ctrl+F)"));
+    m_find->setPlaceholderText(tr("Find"));
     m_find->setAccessibleName(tr("Find"));
     m_nothing->setText(tr("No matches"));
     m_contents->setAccessibleName(tr("Contents"));

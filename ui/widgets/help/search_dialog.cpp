@@ -66,6 +66,7 @@ void SearchDialog::build() {
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
+    for (const int column : {0, 2}) m_list->setColumnHidden(column, m_shell.mode.layout().isPhone);
     m_state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_state->setObjectName(QStringLiteral("soft"));
     auto* column = new QVBoxLayout(this);
@@ -256,11 +257,13 @@ void SearchDialog::searchRun() {
     else if (m_run && m_run->isCut())
         m_state->setText(tr("Only %1 znodes and the latest %1 events are listed. Add a word to narrow the search.")
                              .arg(RunSearch::kMost));
+    else if (m_shell.mode.layout().isSmall) m_state->clear();
     else m_state->setText(tr("Press ↑ or ↓ to select, Enter to open, Esc to close."));
 }
 
 // The field stays where it is, and the list below it is as long as its results.
 void SearchDialog::fitToResults() {
+    if (m_shell.mode.layout().isSmall) return;  // The dialog fills such a screen.
     m_list->ensurePolished();
     const int row = std::max(1, m_list->sizeHintForRow(0));
     const int rows = std::min(m_list->topLevelItemCount(), m_shell.window.height() * 3 / 5 / row);

@@ -106,7 +106,11 @@ QLayout* HomePage::makeHead() {
     connect(m_resume, &QToolButton::clicked, this, [this] { m_shell.mode.set(&WindowState::isHome, false); });
     connect(m_search, &QToolButton::clicked, &m_shell.actions.action("search"), &QAction::trigger);
     auto* row = new QHBoxLayout;
-    row->addWidget(name);
+    auto* first = new QHBoxLayout;
+    first->addWidget(name);
+    first->addWidget(m_menus = new FrameButton(m_shell.actions.action("menus")));
+    m_menus->setMenu(&m_shell.actions.menu("bar"));
+    row->addLayout(first);
     row->addWidget(m_motto, 1);
     row->addWidget(m_resume);
     row->addWidget(m_search);
@@ -230,19 +234,21 @@ void HomePage::arrange() {
 
 void HomePage::stack(int em) {
     const WindowLayout& window = m_shell.mode.layout();
-    const auto direction = [](bool isStacked) { return isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight; };
-    m_stackedUpright->setDirection(direction(window.isUpright || window.isPhone));
-    for (QBoxLayout* row : m_stackedOnPhones) row->setDirection(direction(window.isPhone));
-    widget()->layout()->setContentsMargins(window.isPhone ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
-    m_picture->setMinimumHeight(window.isUpright ? 15 * em : 0);
-    m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isPhone ? 19 * em : 0);
+    const auto direction = [](bool stacks) { return stacks ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight; };
+    const bool isStacked = window.isUpright || window.isSmall;
+    m_stackedUpright->setDirection(direction(isStacked));
+    for (QBoxLayout* row : m_stackedOnPhones) row->setDirection(direction(window.isSmall));
+    m_menus->setVisible(window.isSmall);
+    widget()->layout()->setContentsMargins(window.isSmall ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
+    m_picture->setMinimumHeight(isStacked ? 15 * em : 0);
+    m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isSmall ? 19 * em : 0);
     // A newcomer must not have to scroll past the sandbox to find the start.
-    auto* holder = window.isUpright || window.isPhone ? static_cast<QBoxLayout*>(widget()->layout()) : m_ways;
+    auto* holder = isStacked ? static_cast<QBoxLayout*>(widget()->layout()) : m_ways;
     if (holder->indexOf(m_path) < 0) {
         (holder == m_ways ? widget()->layout() : m_ways)->removeWidget(m_path);
         holder->insertWidget(holder == m_ways ? 0 : 1, m_path);
     }
-    m_status->setMinimumHeight(window.isPhone ? 5 * em : 0);
+    m_status->setMinimumHeight(window.isPhone ? 8 * em : 3 * em);
 }
 
 void HomePage::refresh() {

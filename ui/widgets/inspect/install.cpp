@@ -67,7 +67,6 @@ void addDetails(Shell& shell) {
                        .label = QT_TRANSLATE_NOOP("Shell", "Details"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Explains the state of the selected item"),
                        .menu = {"view.panels", -10},
-                       .button = {ButtonPlace::Bar::Top, 20},
                        .isChecked = isOpen},
                       [isOpen, setOpen] { setOpen(!isOpen()); });
     shell.addViewState([isOpen](ViewState& view) { view.details = isOpen(); },
@@ -90,16 +89,9 @@ void addSimulatorPanels(Shell& shell) {
                     .rank = 3,
                     .keys = "Alt+C",
                     .widget = new ConsolePanel(bench)});
-    const auto hasRoom = [&shell] {
-        constexpr int kLettersOfFullBar = 80;
-        const WindowLayout& layout = shell.mode.layout();
-        return shell.isSandbox() && !layout.fullScreen &&
-               shell.mode.state().size.width() >= kLettersOfFullBar * layout.textPixels;
-    };
     shell.actions.add({.id = "console",
                        .label = QT_TRANSLATE_NOOP("Shell", "Console"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Takes the commands of zkCli and zkServer.sh"),
-                       .button = {ButtonPlace::Bar::Top, 19, {}, hasRoom},
                        .isChecked = [&shell] { return shell.isShown("console"); },
                        .isSearchable = false},
                       [&shell] {

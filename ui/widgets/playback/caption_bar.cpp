@@ -90,9 +90,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
       m_buttons(new QWidget),
       m_position(new QWidget) {
     setObjectName(QStringLiteral("surface"));
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_caption->setObjectName(QStringLiteral("caption"));
-    m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_heading->setObjectName(QStringLiteral("captionHeading"));
     m_heading->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(m_caption, &CaptionLabel::termChosen, this,
@@ -112,10 +110,8 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     position->addWidget(m_clock);
     position->addWidget(&shell.frame.presentingControls());
-    position->addWidget(m_drawer = new FrameButton(shell.actions.action("drawer")));
     captionRow(m_row)->addWidget(m_buttons);
     m_row->layout()->addWidget(m_position);
-    m_buttons->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     position->setAlignment(Qt::AlignVCenter);
 
     auto* column = new QVBoxLayout(this);
@@ -134,10 +130,7 @@ void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_opt
 
 void CaptionBar::setTopics(QWidget* topics) { m_captionRow->addWidget(topics); }
 
-void CaptionBar::addButton(QWidget* button) {
-    auto* row = static_cast<QBoxLayout*>(m_position->layout());
-    row->insertWidget(row->indexOf(m_drawer), button);
-}
+void CaptionBar::addButton(QWidget* button) { m_position->layout()->addWidget(button); }
 
 int CaptionBar::captionHeight() const { return m_caption->maximumHeight(); }
 
@@ -186,8 +179,11 @@ void CaptionBar::showHeading() {
     QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
     font.setPixelSize(std::max(1, m_textPixels * 6 / 5));
     const QSize window = m_shell.mode.state().size;
-    const int needed = CaptionLabel::heightOf(longest, font, window.width() - 4 * m_textPixels);
-    m_heading->setFixedHeight(std::max(2 * m_textPixels, std::min(needed, window.height() / 6)));
+    const bool isSmall = m_shell.mode.layout().isSmall;
+    if (isSmall) font.setPixelSize(std::max(1, m_textPixels));
+    const int width = m_isSideways ? minimumWidth() : window.width();
+    const int needed = CaptionLabel::heightOf(longest, font, width - (isSmall ? 2 : 4) * m_textPixels);
+    m_heading->setFixedHeight(std::max(2 * m_textPixels, std::min(needed, window.height() / (isSmall ? 3 : 6))));
     font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
     if (!text.isEmpty() && text != m_heading->accessibleName()) m_shell.messages.announce(text);
     m_heading->setAccessibleName(text);
@@ -211,38 +207,28 @@ void CaptionBar::setRemark(const QString& remark) {
 
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
-    const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright) !=
-                           std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen, layout.isUpright);
+    const bool isResized =
+        std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright, m_isSideways) !=
+        std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen, layout.isUpright, layout.isSideways);
     if (isResized) arrange();
     // The options of a new question come on with its words.
     const bool isBehind = m_shell.picture.isBehind();
     const bool hasOptions = layout.options && m_options && (!isBehind || !m_options->isHidden());
     if (m_options && !hasOptions) m_options->hide();
-    m_position->setVisible(!hasOptions || m_presents || m_isUpright);
+    m_position->setVisible(!hasOptions || m_presents || layout.stacksOptions());
     m_play->setVisible(!layout.isQuiet);
-    m_speed->setVisible(!layout.isPhone && !m_play->isHidden());
-    m_drawer->setVisible(!m_presents && !m_speed->isHidden());
+    m_speed->setVisible(!layout.isSmall && !m_play->isHidden());
     if (hasOptions) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
     m_speed->setAccessibleDescription(m_speed->toolTip());
 
+    sizeCaption(hasOptions);
     showHeading();
     auto* slider = findChild<Scrubber*>();
-    slider->setVisible(m_shell.mode.state().followsLesson || !isOnDetour(m_shell));
-    slider->setMinimumWidth(leastWidthOf(*slider, m_shell));
-    // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
-    const bool keepsRoom =
-        m_presents && m_options && !hasOptions && (m_shell.mode.state().followsLesson || layout.isQuiet);
-    const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
-    int height = m_textPixels * (m_presents ? 13 : 16) / 5;
-    if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
-    if (!m_isUpright) height += kept;
-    // A verdict with its correction takes two lines. A projector has no height to spare until then.
-    const bool needsTwoLines = !m_claim.heading.isEmpty() && (!m_presents || currentCaption() == m_claim.evidence);
-    if (needsTwoLines) height = std::max(height, m_textPixels * 21 / 5);
-    if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
-    m_caption->setFixedHeight(height);
+    const bool hasRoom = !layout.isSmall || !hasOptions || layout.isQuiet;
+    slider->setVisible(hasRoom && (m_shell.mode.state().followsLesson || !isOnDetour(m_shell)));
+    slider->setMinimumWidth(layout.isSmall ? 0 : leastWidthOf(*slider, m_shell));
 
     // A step that comes before the picture has reached the last one ends that motion, so its words are due now.
     Words words = currentWords();
@@ -250,6 +236,28 @@ void CaptionBar::refresh() {
     if (isBehind) due = words.step == m_coming.step ? m_shown : m_coming;
     m_coming = std::move(words);
     showWords(due, isResized);
+}
+
+void CaptionBar::sizeCaption(bool hasOptions) {
+    const WindowLayout& layout = m_shell.mode.layout();
+    constexpr int kLettersOfView = 26, kMostLetters = 26;
+    const int spare = m_shell.mode.state().size.width() - kLettersOfView * m_textPixels - 12;
+    setMinimumWidth(m_isSideways ? std::min(spare, kMostLetters * m_textPixels) : 0);
+    setMaximumWidth(m_isSideways ? minimumWidth() : QWIDGETSIZE_MAX);
+    // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
+    const bool keepsRoom =
+        m_presents && m_options && !hasOptions && (m_shell.mode.state().followsLesson || layout.isQuiet);
+    const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
+    int height = m_textPixels * (m_presents ? 13 : 16) / 5 + kept;
+    if (m_isUpright) height = m_textPixels * 5;
+    if (layout.isPhone) height = m_textPixels * (m_claim.heading.isEmpty() ? 25 : 32) / 4;
+    // A verdict with its correction takes two lines. A projector has no height to spare until then.
+    const bool needsTwoLines = !m_claim.heading.isEmpty() && (!m_presents || currentCaption() == m_claim.evidence);
+    if (needsTwoLines) height = std::max(height, m_textPixels * 21 / 5);
+    if (m_isSideways) height = m_shell.mode.state().size.height();
+    if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
+    m_caption->setMinimumHeight(m_isSideways ? 0 : height);
+    m_caption->setMaximumHeight(height);
 }
 
 CaptionBar::Words CaptionBar::currentWords() const {
@@ -301,11 +309,17 @@ void CaptionBar::showWords(const Words& words, bool isResized) {
 void CaptionBar::arrange() {
     const WindowLayout& wanted = m_shell.mode.layout();
     m_textPixels = wanted.textPixels, m_controlPixels = wanted.controlTextPixels, m_presents = wanted.fullScreen;
-    m_isUpright = wanted.isUpright;
+    m_isUpright = wanted.isUpright, m_isSideways = wanted.isSideways;
+    const QSizePolicy usual(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setSizePolicy(m_isSideways ? usual.transposed() : usual);
+    m_caption->setSizePolicy(QSizePolicy::Ignored, m_isSideways ? QSizePolicy::Ignored : QSizePolicy::Fixed);
+    m_buttons->setSizePolicy(wanted.isSmall ? QSizePolicy::Maximum : QSizePolicy::Fixed, QSizePolicy::Preferred);
     auto* column = static_cast<QBoxLayout*>(layout());
     column->setContentsMargins(m_presents ? QMargins(12, 1, 12, 4) : QMargins(16, 6, 16, 8));
+    if (wanted.isSmall) column->setContentsMargins(8, 2, 6, 2);
+    for (QWidget* row : {m_row, m_buttons}) row->layout()->setSpacing(wanted.isSmall ? 4 : 8);
     setTextPixels(*m_row, m_controlPixels);
-    m_row->setFixedHeight(m_controlPixels * (m_presents ? 12 : 16) / 5);
+    m_row->setFixedHeight(m_controlPixels * (m_presents || wanted.isSmall ? 12 : 16) / 5);
     findChild<Scrubber*>()->setFixedHeight(m_controlPixels * 12 / 5);
     QFont digits = m_shell.bench.appearance.theme().font(FontRole::Mono);
     digits.setPixelSize(m_presents ? std::min(m_textPixels, 2 * m_controlPixels) : m_textPixels * 8 / 7);
@@ -314,12 +328,12 @@ void CaptionBar::arrange() {
                                .arg(digits.pixelSize()));
     m_clock->setFixedWidth(QFontMetrics(digits).horizontalAdvance(QStringLiteral("+000 ms")) + 4);
     if (!m_options) return;
-    if (m_presents || m_isUpright) column->insertWidget(2, m_options);
+    if (m_presents || wanted.stacksOptions()) column->insertWidget(2, m_options);
     else m_row->layout()->addWidget(m_options);
     m_options->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setTextPixels(*m_options, m_textPixels);
     // Stacked options set their own height.
-    if (!m_isUpright) m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
+    if (!wanted.stacksOptions()) m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
 }
 
 CaptionBar::ForClass CaptionBar::forClass() const {

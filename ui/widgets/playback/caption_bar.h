@@ -73,6 +73,7 @@ private:
     void showHeading();
     void refresh();
     void arrange();
+    void sizeCaption(bool hasOptions);
 
     Shell& m_shell;
     const RunActions& m_run;
@@ -84,11 +85,11 @@ private:
     QLabel* m_clock;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
-    FrameButton *m_play, *m_speed, *m_drawer;
+    FrameButton *m_play, *m_speed;
     QString m_prompt, m_remark;
     Claim m_claim;
     int m_textPixels = 0, m_controlPixels = 0;
-    bool m_presents = false, m_isUpright = false;
+    bool m_presents = false, m_isUpright = false, m_isSideways = false;
 };
 
 }  // namespace zab

@@ -161,7 +161,7 @@ void LessonMenus::followRun() {
 
 QString LessonMenus::labelOfNext(const CourseLesson& next) const {
     constexpr int kWidestEms = 20;
-    if (m_shell.mode.layout().isPhone) return tr("Next: lesson %1").arg(next.number);
+    if (m_shell.mode.layout().isSmall) return tr("Next: lesson %1").arg(next.number);
     const QFontMetrics metrics = m_shell.window.fontMetrics();
     return tr("Lesson %1: %2")
         .arg(next.number)

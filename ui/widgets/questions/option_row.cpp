@@ -18,11 +18,11 @@ namespace zab {
 namespace {
 
 /// Short options share their rows, which leaves more of a phone to the picture.
-int columnsOfStacked(const Question* question) {
+int columnsOfStacked(const Question* question, bool isNarrow) {
     if (!question) return 1;
     const auto longest = std::ranges::max(question->choices, {}, [](const auto& one) { return one.text.size(); });
     constexpr std::size_t kBytesOfName = 9, kBytesOfFewWords = 14;
-    if (question->choices.size() > Option::kUsual && longest.text.size() <= kBytesOfName) return 3;
+    if (question->choices.size() > Option::kUsual && longest.text.size() <= kBytesOfName && !isNarrow) return 3;
     return longest.text.size() <= kBytesOfFewWords || question->choices.size() > Option::kUsual ? 2 : 1;
 }
 
@@ -42,12 +42,8 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
         connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)),
                 &QAction::trigger);
     }
-    // The button is Hint before the answer and Why? after it. It keeps its space while hidden, so no option moves.
-    QSizePolicy keepsPlace = m_help->sizePolicy();
-    keepsPlace.setRetainSizeWhenHidden(true);
-    m_help->setSizePolicy(keepsPlace);
+    // The button is Hint before the answer and Why? after it.
     m_help->setObjectName(QStringLiteral("questionHelp"));
-    row->addWidget(m_help, 0, static_cast<int>(m_tiles.size()));
     connect(m_help, &QToolButton::clicked, this,
             [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
 
@@ -68,7 +64,7 @@ void OptionRow::refresh() {
     m_help->setText(m_poll.isRevealed() ? tr("Why?") : tr("Hint"));
     const bool offersReason =
         m_shell.actions.action("question.why").isEnabled() && !m_shell.mode.state().isPlainStory();
-    m_help->setVisible(offersReason || m_shell.actions.action("study.hint").isEnabled());
+    m_help->setVisible(!isHidden() && (offersReason || m_shell.actions.action("study.hint").isEnabled()));
     QString status;
     if (m_poll.takesVotes() && phoneVotes() > 0) status = tr("Phone votes: %1").arg(phoneVotes());
     if (m_count->isCounting()) status = tr("Type the number of hands, then press Enter.");
@@ -81,20 +77,24 @@ void OptionRow::arrange() {
     const WindowLayout& window = m_shell.mode.layout();
     auto* grid = static_cast<QGridLayout*>(layout());
     const int options = m_poll.question() ? static_cast<int>(m_poll.question()->choices.size()) : 0;
-    const int columns = window.isUpright ? columnsOfStacked(m_poll.question()) : static_cast<int>(m_tiles.size());
+    const int columns = window.stacksOptions() ? columnsOfStacked(m_poll.question(), window.isSideways)
+                                               : static_cast<int>(m_tiles.size());
     const int rows = (options + columns - 1) / columns;
-    grid->setSpacing(window.isUpright ? 5 : 8);
-    if (window.isUpright && options > 0)
-        setFixedHeight(rows * (window.textPixels * 16 / 5 + grid->spacing()) + m_help->sizeHint().height());
-    const std::tuple arrangement(window.isUpright, columns, options);
+    grid->setSpacing(window.stacksOptions() ? 5 : 8);
+    if (window.stacksOptions() && options > 0) setFixedHeight(rows * (window.optionPixels + grid->spacing()));
+    const std::tuple arrangement(window.stacksOptions(), columns, options);
     if (std::exchange(m_arrangement, arrangement) == arrangement) return;
     for (int i = 0; i < std::ssize(m_tiles); ++i) {
         grid->addWidget(m_tiles[static_cast<std::size_t>(i)], i / columns, i % columns);
         grid->setColumnStretch(i, i < std::min(columns, options) ? 1 : 0);
         grid->setRowStretch(i, i < std::max(rows, 1) ? 1 : 0);
     }
-    if (window.isUpright) grid->addWidget(m_help, static_cast<int>(m_tiles.size()), 0, 1, columns, Qt::AlignLeft);
-    else grid->addWidget(m_help, 0, columns);
+    if (window.stacksOptions()) m_shell.part<CaptionBar>().addButton(m_help);
+    else grid->addWidget(m_help, 0, columns, Qt::AlignVCenter);  // Otherwise, the options would be as low as it is.
+    // Beside the options, the button keeps its space while it is hidden, so that none of them moves.
+    QSizePolicy policy = m_help->sizePolicy();
+    policy.setRetainSizeWhenHidden(!window.stacksOptions());
+    m_help->setSizePolicy(policy);
 }
 
 void OptionRow::showTile(std::size_t option) {

@@ -59,15 +59,17 @@ QRect OptionTile::textBox() const {
     return {QPoint(keyBox().right() + height() / 5, 1), QPoint(votesBox().left(), height() - 2)};
 }
 
-int OptionTile::fittingPixels() const {
+bool OptionTile::overflows(int pixels) const {
     const QRect room(0, 0, std::max(textBox().width(), 20), 10000);
-    const QString text = withUnbrokenQuantities(m_face.text);
+    const QRect needed =
+        QFontMetrics(textFont(pixels)).boundingRect(room, Qt::TextWordWrap, withUnbrokenQuantities(m_face.text));
+    return needed.height() > textBox().height() || needed.width() > room.width();
+}
+
+int OptionTile::fittingPixels() const {
+    constexpr int kLeastPixels = 12;
     int pixels = height() * 2 / 5;
-    const auto overflows = [&] {
-        const QRect needed = QFontMetrics(textFont(pixels)).boundingRect(room, Qt::TextWordWrap, text);
-        return needed.height() > textBox().height() || needed.width() > room.width();
-    };
-    while (pixels > height() / 4 && overflows()) --pixels;
+    while (pixels > std::max(kLeastPixels, height() / 4) && overflows(pixels)) --pixels;
     return pixels;
 }
 

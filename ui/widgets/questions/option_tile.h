@@ -34,6 +34,8 @@ public:
     OptionTile(const Appearance& appearance, int number);
 
     void setFace(const Face& face);
+    int textPixels() const { return m_pixels; }
+    bool isTextCut() const { return overflows(m_pixels); }
     const Face& face() const { return m_face; }
     /// Gives all options of a question the same text size, which is the largest that fits each.
     static void fitTexts(std::span<OptionTile* const> tiles);
@@ -45,6 +47,7 @@ protected:
 
 private:
     /// The largest size at which the whole text fits, or the smallest size that is tried.
+    bool overflows(int pixels) const;
     int fittingPixels() const;
     QFont textFont(int pixels) const;
     QRect keyBox() const;

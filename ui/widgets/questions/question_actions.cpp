@@ -207,7 +207,7 @@ void QuestionActions::showMessage() {
 void QuestionActions::explainVoting() {
     if (std::exchange(m_hasExplainedVoting, true)) return;
     // A phone has no Enter key, and a longer hint would take a third of its picture.
-    const QString text = m_shell.mode.layout().isPhone
+    const QString text = m_shell.mode.layout().isSmall
                              ? tr("A tap adds a vote.")
                              : tr("Click an option to add a vote, or press Enter to record a show of hands.");
     m_shell.messages.post({.owner = "voting",

@@ -17,7 +17,7 @@ void installResults(Shell& shell) {
     QObject::connect(&shell, &Shell::refreshed, button, [&shell, &ask, button] {
         const WindowLayout& layout = shell.mode.layout();
         const bool isSandbox = shell.progress().start != RunPlace();
-        button->setVisible(isSandbox && ask.isEnabled() && !layout.fullScreen && !layout.isUpright && !layout.isPhone);
+        button->setVisible(isSandbox && ask.isEnabled() && !layout.fullScreen && !layout.isUpright && !layout.isSmall);
     });
 }
 

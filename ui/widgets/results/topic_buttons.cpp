@@ -47,7 +47,7 @@ void TopicButtons::refresh() {
         const ResultTopic topic = kResultTopics.at(i);
         const std::vector<ChangeLine> lines = hasSeveral ? result->linesOf(topic) : std::vector<ChangeLine>();
         QAction& action = *m_buttons[i + 1]->defaultAction();
-        action.setText(topicTitle(topic));
+        action.setText(topicButtonText(topic));
         action.setToolTip(topicAnswer(lines, m_shell.progress().myIds));
         action.setVisible(!lines.empty());
         action.setChecked(choice.topic == nameOf(topic) && !choice.hasOwnAnswer());
@@ -64,12 +64,12 @@ void TopicButtons::refresh() {
 }
 
 void TopicButtons::arrange() {
-    constexpr double kLargestShare = 0.45;
+    constexpr double kLargestShare = 0.5;
     setTextPixels(*this, m_shell.mode.layout().controlTextPixels);
     std::vector<FrameButton*> offered = m_buttons;
     std::erase_if(offered, [](const FrameButton* button) { return !button->defaultAction()->isVisible(); });
     const QSize size = placeInRows(offered);
-    const bool needsAllRoom = m_shell.mode.layout().isPhone || m_shell.mode.layout().fullScreen;
+    const bool needsAllRoom = m_shell.mode.layout().isSmall || m_shell.mode.layout().fullScreen;
     const bool folds =
         offered.size() > 1 && (needsAllRoom || size.width() > kLargestShare * m_shell.mode.state().size.width());
     setFixedSize(folds ? placeInRows({m_folded}) : size);

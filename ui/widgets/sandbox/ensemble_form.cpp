@@ -236,7 +236,7 @@ void EnsembleForm::addBeginning() {
 }
 
 void EnsembleForm::addFooter() {
-    auto *use = new QPushButton(tr("Create (Enter)")), *back = new QPushButton(tr("Cancel (Esc)"));
+    auto *use = new QPushButton(tr("Create")), *back = new QPushButton(tr("Cancel"));
     use->setObjectName(QStringLiteral("use"));
     back->setObjectName(QStringLiteral("back"));
     connect(use, &QPushButton::clicked, this, &EnsembleForm::accepted);

@@ -25,7 +25,8 @@ QString ensembleSheet(const Theme& theme) {
                "QScrollArea, QScrollArea > QWidget, zab--EnsembleForm { background: transparent; }"
                "QLabel#heading { font-weight: 600; } QLabel#quorum { color: %6; } QLabel#problem { color: %5; }"
                "QLabel#heading[isFaulty=true] { color: %5; } QLineEdit[isFaulty=true] { border-color: %5; }"
-               "QLineEdit, QComboBox { padding: 2px 6px; } QLineEdit:disabled { background: transparent; }"
+               "QLineEdit, QComboBox { padding: 2px 6px; } QLineEdit:enabled { background: %4; }"
+               "QLineEdit:enabled:!focus[isFaulty=false] { border-color: %3; } QLineEdit:disabled { background: transparent; }"
                "QPushButton { border: 1px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
                "QPushButton#use:enabled { background: %3; color: %4; font-weight: 600; } QPushButton#use, QPushButton#back { padding: 6px 0; }")
         .arg(ink(Ink::Accent), ink(Ink::OnAccent), ink(Ink::Text), ink(Ink::Surface), ink(Ink::DownText),

@@ -5,6 +5,7 @@
 #include "ui/features/plans/side_plan.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/sandbox/added_clients.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
@@ -56,6 +57,21 @@ void connectView(Shell& shell, Requests& requests, CallActions& calls) {
                      });
 }
 
+void makeDragsUndoable(Shell& shell, EditHistory& history) {
+    StageView& stage = shell.part<TwinStages>().stage();
+    const auto places = std::make_shared<std::map<int, QPointF>>();
+    const auto moveTo = [&stage](const std::map<int, QPointF>& moved) {
+        return [&stage, moved] {
+            stage.set(&StageOptions::moved, moved);
+            emit stage.serversMoved();
+        };
+    };
+    QObject::connect(&stage, &StageView::serversMoved, &history, [&stage, places] { *places = stage.options().moved; });
+    QObject::connect(&stage, &StageView::serverDropped, &history, [=, &shell, &stage, &history] {
+        history.note({moveTo(*places), moveTo(stage.options().moved), shell.progress().branch});
+    });
+}
+
 void addNewExperiment(Shell& shell) {
     const Text label = QT_TRANSLATE_NOOP("Shell", "New experiment");
     const auto onButton = [&shell, label] {
@@ -66,7 +82,7 @@ void addNewExperiment(Shell& shell) {
                    ? label()
                    : QCoreApplication::translate("Shell", "New", "short for New experiment");
     };
-    const auto isShown = [&shell] { return shell.isSandbox() && !shell.mode.layout().isPhone; };
+    const auto isShown = [&shell] { return shell.isSandbox() && !shell.mode.layout().isSmall; };
     const auto isUsed = [&shell] {
         const Progress& progress = shell.progress();
         const bool hasActions = !progress.branch.deeds.empty() || (progress.actions && !progress.actions->empty());
@@ -121,6 +137,7 @@ void installSandbox(Shell& shell) {
     addRemarksToCaption(shell);
     offerStartsInOrder(shell);
     addNewExperiment(shell);
+    makeDragsUndoable(shell, shell.part<EditHistory>());
 
     auto* ensemble = new EnsemblePanel(shell);
     shell.addPanel({.id = "ensemble",

@@ -65,17 +65,10 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, 
                 .button = watchButton(shell, target)},
                [this](RequestPlanner planner) { return planner.watch(m_target.path()); });
     addLockActions();
-    // A branch of a lesson has two more buttons in its top bar, so there Race is only in the menu.
-    const auto hasRoom = [&shell] {
-        const Progress& progress = shell.progress();
-        const bool isOfLesson = progress.branch.parent != BranchInfo::kNone && progress.start == RunPlace();
-        return !isOfLesson && !shell.mode.layout().isPhone;
-    };
     addPlanned({.id = "race",
                 .label = QT_TRANSLATE_NOOP("Shell", "Race"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "Two clients on different servers write at the same moment"),
-                .menu = {"requests", 15},
-                .button = {ButtonPlace::Bar::Strip, 6, {}, hasRoom}},
+                .menu = {"requests", 15}},
                [this](RequestPlanner planner) { return planner.race(m_target.path()); });
     shell.actions.add({.id = "client.add",
                        .label = QT_TRANSLATE_NOOP("Shell", "Add client"),

@@ -151,6 +151,8 @@ void RequestTarget::openMenu() {
     QAction* create = &m_shell.actions.action("client.create");
     menu->addAction(tr("Create a znode…"), create, &QAction::trigger)->setEnabled(create->isEnabled());
     menu->addSeparator();
+    for (const char* id : {"race", "client.plays"}) menu->addAction(&m_shell.actions.action(id));
+    menu->addSeparator();
     emit menuFilled(menu);
     button->setAttribute(Qt::WA_UnderMouse, false);  // The menu takes the pointer without a leave event.
     menu->popup(button->mapToGlobal(button->rect().bottomLeft()));

@@ -51,17 +51,19 @@ std::vector<Command> callsThatCreate(ClientCall call, const DataTree& tree) {
 
 Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto playHeld = [this] {
+        m_shell.refresh();
         if (areHeld() || m_action == kNoEvent || verdictOnAction(m_shell.bench.feed.trace(), m_action)) return;
         m_plays = true;
         m_shell.bench.client.post(Play{});
     };
-    const auto hasRoom = [this] { return m_shell.mode.layout().hasWideStrip || areHeld(); };
+    // The switch appears while it is on, or nothing would say why the requests wait.
+    const auto isOn = [this] { return areHeld(); };
     const ActionSpec hold{
         .id = "client.plays",
         .label = QT_TRANSLATE_NOOP("Shell", "Hold requests"),
         .tip = QT_TRANSLATE_NOOP("Shell", "Requests wait for Next or Play, so that you can put several in flight"),
         .menu = {"requests", 20},
-        .button = {.bar = ButtonPlace::Bar::Strip, .rank = 8, .isShown = hasRoom, .look = FrameButton::Look::Switch}};
+        .button = {.bar = ButtonPlace::Bar::Strip, .rank = 8, .isShown = isOn, .look = FrameButton::Look::Switch}};
     shell.actions.add(hold, playHeld)->setCheckable(true);
     const Workbench& bench = shell.bench;
     connect(&bench.client, &LabClient::runOpened, this, &Requests::dismiss);

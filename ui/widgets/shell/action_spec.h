@@ -36,6 +36,7 @@ struct ButtonPlace {
     bool leadsAway = false;    ///< The button opens another run. It is by the title and in the presenting controls.
     bool isEssential = false;  ///< The quiet window keeps it, as it does those that lead away.
     FrameButton::Look look = FrameButton::Look::Plain;
+    std::string menu = {};  ///< The button opens the menu with this id.
 };
 
 struct ActionSpec {

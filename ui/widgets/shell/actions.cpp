@@ -69,6 +69,7 @@ void addCommands(std::vector<Actions::Command>& commands, const QStringList& pat
 }  // namespace
 
 Actions::Actions(QWidget& window) : m_window(window) {
+    addMenu({kMenuBarId, [] { return QString(); }});
     addMenu({"file", QT_TRANSLATE_NOOP("Shell", "&File"), {kMenuBarId, 1}});
     addMenu({"view", QT_TRANSLATE_NOOP("Shell", "&View"), {kMenuBarId, 2}});
     addMenu({"simulate", QT_TRANSLATE_NOOP("Shell", "Sim&ulate"), {kMenuBarId, 3}});
@@ -161,7 +162,12 @@ void Actions::showTexts(const ActionSpec& spec) {
     shown.setText(QString(label).replace(QLatin1Char('&'), QLatin1String("&&")));
     shown.setIconText(spec.button.label ? spec.button.label() : label);
     const QString key = shown.shortcut().toString(QKeySequence::NativeText);
-    shown.setToolTip(key.isEmpty() ? tip : tr("%1 (%2)").arg(tip, key));
+    shown.setToolTip(key.isEmpty() || !m_showsKeys ? tip : tr("%1 (%2)").arg(tip, key));
+    shown.setShortcutVisibleInContextMenu(m_showsKeys);
+}
+
+void Actions::setShowsKeys(bool showsKeys) {
+    if (std::exchange(m_showsKeys, showsKeys) != showsKeys) retranslate();
 }
 
 void Actions::setReadOnly(bool isReadOnly) {
@@ -193,12 +199,13 @@ void Actions::refresh() {
 
 void Actions::retranslate() {
     for (const ActionSpec& spec : m_specs) showTexts(spec);
-    for (const MenuSpec& spec : m_menuSpecs) menu(spec.id).setTitle(spec.title());
+    for (const MenuSpec& spec : m_menuSpecs)
+        menu(spec.id).setTitle(m_showsKeys ? spec.title() : withoutMnemonic(spec.title()));
 }
 
 QStringList Actions::pathOf(const std::string& menuId) const {
     const auto spec = std::ranges::find(m_menuSpecs, menuId, &MenuSpec::id);
-    if (spec == m_menuSpecs.end()) return {};
+    if (spec == m_menuSpecs.end() || menuId == kMenuBarId) return {};
     return pathOf(spec->place.menu) << withoutMnemonic(spec->title());
 }
 
@@ -207,7 +214,8 @@ std::vector<Actions::Command> Actions::commands() {
     for (const ActionSpec& spec : m_specs) {
         if (!spec.isSearchable) continue;
         QAction* found = &action(spec.id);
-        all.push_back({joinedPath(pathOf(spec.menu.menu) << spec.label()), keysOf(*found), spec.tip(), {}});
+        const QString keys = m_showsKeys ? keysOf(*found) : QString();
+        all.push_back({joinedPath(pathOf(spec.menu.menu) << spec.label()), keys, spec.tip(), {}});
         if (found->isEnabled()) all.back().run = [found] { found->trigger(); };
     }
     for (const MenuSpec& spec : m_menuSpecs)
@@ -220,8 +228,8 @@ std::vector<Actions::KeyHelp> Actions::keyHelp() {
     std::vector<KeyHelp> rows;
     const std::function<void(const std::string&, const QString&)> list = [&](const auto& menuId, const auto& section) {
         for (const Item& item : itemsOf(menuId)) {
-            if (item.menu) list(item.menu->id, section);
-            else if (!item.action->keys.empty())
+            if (item.menu && item.menu->id != kMenuBarId) list(item.menu->id, section);
+            if (item.action && !item.action->keys.empty())
                 rows.push_back({section, keysOf(action(item.action->id)), item.action->label()});
         }
     };

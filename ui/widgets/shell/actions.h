@@ -38,7 +38,7 @@ public:
     void addMenu(MenuSpec spec);
     /// Lists a key that a widget handles on its own.
     void addKeyHelp(Text keys, Text what);
-    /// Call once, after all features are installed.
+    /// Call once, after all features are installed. The menu "bar" gets the same menus as `bar`.
     void buildMenus(QMenuBar& bar);
 
     // An action or menu may be requested before its feature is installed. buildMenus() checks that it was declared.
@@ -59,6 +59,9 @@ public:
     [[nodiscard]] bool isOff(const ActionSpec& spec) const {
         return (m_isReadOnly && spec.needsSimulator) || m_forbidden.contains(spec.id);
     }
+
+    /// A phone has no keys, so its menus and tips name none. They still work.
+    void setShowsKeys(bool showsKeys);
 
     /// Asks every action whether it is enabled and checked, and for a label that changes.
     void refresh();
@@ -84,7 +87,7 @@ private:
     std::map<std::string, QMenu*> m_menus;
     std::map<std::string, QList<QAction*>> m_entries;  ///< of each menu, as last listed
     std::set<std::string> m_forbidden;
-    bool m_addsForSimulator = false, m_isReadOnly = false;
+    bool m_addsForSimulator = false, m_isReadOnly = false, m_showsKeys = true;
 };
 
 }  // namespace zab

@@ -5,6 +5,7 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/controls/wayland.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/shell/message_overlay.h"
@@ -22,7 +23,8 @@
 namespace zab {
 namespace {
 
-constexpr int kFrameGap = 8, kLeastTitleWidth = 70;
+constexpr int kFrameGap = 8, kLeastTitleWidth = 70, kWidthOfPhonePanel = 330;
+constexpr QSize kSmallestWindow(300, 240);
 
 /// F6 stops at each part.
 template <class Widget>
@@ -73,11 +75,12 @@ Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Acti
       m_down(frameSplitter(Qt::Vertical)),
       m_overlay(new MessageOverlay(messages, *this)) {
     setObjectName(QStringLiteral("frame"));
+    // Whatever the frame holds, it cannot make the window larger than a phone's screen.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    window.setMinimumSize(kSmallestWindow);
     window.setCentralWidget(this);
     frameRow(this)->addWidget(m_runPage);
     m_column = new QVBoxLayout(m_runPage);
-    m_column->setContentsMargins(kFrameGap, kFrameGap - 2, kFrameGap, kFrameGap);
-    m_column->setSpacing(kFrameGap - 2);
     m_column->addWidget(m_topBar = makeTopBar());
     // The strip spans the drawer too, so that no button moves to where the drawer's close button was.
     m_strip->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -91,7 +94,9 @@ Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Acti
     middle->addWidget(m_across, 1);
     middle->addWidget(m_notesSlot);
     frameRow(m_notesSlot);
-    m_column->addLayout(middle, 1);
+    m_viewAndCaption = new QVBoxLayout;
+    m_viewAndCaption->addLayout(middle, 1);
+    m_column->addLayout(m_viewAndCaption, 1);
     m_column->addWidget(m_presenterSlot);
     frameRow(m_presenterSlot);
     m_down->addWidget(makeViewCard());
@@ -119,13 +124,13 @@ QWidget* Frame::makeTopBar() {
     m_title->setMinimumWidth(kLeastTitleWidth);
     m_topButtons = frameRow(bar);
     m_topButtons->addWidget(new FrameButton(m_actions.action("home")));
-    m_topButtons->addSpacing(kFrameGap / 2);
     m_topButtons->addWidget(m_title, 1);
     m_topButtons->addWidget(m_place = new QLabel);
     m_place->setObjectName(QStringLiteral("soft"));
     m_place->hide();
     m_topButtons->addLayout(m_waysOut = frameRow(nullptr));
-    m_topButtons->addWidget(m_viewSwitcher = new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
+    m_topButtons->addWidget(m_viewSwitcher =
+                                new ViewSwitcher(makeTabs(PanelSpec::Area::View), m_actions.action("view.auto")));
     return bar;
 }
 
@@ -137,7 +142,7 @@ QWidget* Frame::makePresentingControls() {
     row->addWidget(m_viewControls = new QWidget);
     QHBoxLayout* views = frameRow(m_viewControls);
     views->setSpacing(row->spacing());
-    views->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
+    views->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View), m_actions.action("view.auto")));
     views->addWidget(new FrameButton(m_actions.action("view.auto")));
     auto* split = new FrameButton(*m_actions.menu("view.split").menuAction());
     split->setObjectName(QStringLiteral("view.split"));
@@ -209,7 +214,7 @@ void Frame::setPathEnd(QWidget* page) { layout()->addWidget(m_pathEnd = page); }
 
 void Frame::setCaptionBar(QWidget* bar) {
     bar->setProperty("keyboardPart", true);
-    m_column->insertWidget(m_column->indexOf(m_presenterSlot), m_captionBar = bar);
+    m_viewAndCaption->addWidget(m_captionBar = bar);
 }
 
 void Frame::setGoalBar(QWidget* bar) {
@@ -238,6 +243,7 @@ void Frame::addButtons() {
     for (Button& button : m_buttons) {
         const ButtonPlace& place = button.spec->button;
         button.widget = (new FrameButton(m_actions.action(button.spec->id)))->withLook(place.look);
+        if (!place.menu.empty()) button.widget->setMenu(&m_actions.menu(place.menu));
         if (place.bar == ButtonPlace::Bar::Top) (place.leadsAway ? m_waysOut : m_topButtons)->addWidget(button.widget);
         else m_stripButtons->insertWidget(place.rank < ButtonPlace::kFarEnd ? beforeStretch++ : -1, button.widget);
     }
@@ -249,9 +255,17 @@ void Frame::addButtons() {
     }
 }
 
-// One row is too short for all the labels on a phone, so the requests get a row of their own there.
-void Frame::wrapStrip(bool hasTwoRows) {
+// Where one row is too short for all the labels, as on a phone, the requests get a row of their own.
+void Frame::wrapStrip() {
     constexpr int kButtonsOfFirstRow = 4;
+    const WindowLayout& layout = m_mode.layout();
+    int needed = 0;
+    for (const auto& [spec, widget] : m_buttons)
+        if (layout.isSmall && widget->parent() == m_strip && !widget->isHidden())
+            needed += widget->minimumSizeHint().width() + kFrameGap;
+    const bool hasTwoRows = needed > m_mode.state().size.width();
+    const int rowHeight = (layout.isSmall ? layout.stripTextPixels : layout.controlTextPixels) * 17 / 7;
+    m_strip->setFixedHeight(hasTwoRows ? 2 * rowHeight + kFrameGap - 2 : rowHeight);
     while (hasTwoRows && m_firstStripButtons->count() < kButtonsOfFirstRow && m_stripButtons->count() > 0)
         m_firstStripButtons->addItem(m_stripButtons->takeAt(0));
     while (!hasTwoRows && m_firstStripButtons->count() > 0)
@@ -273,14 +287,19 @@ void Frame::refresh() {
         tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
-        const bool hasRoom = (!layout.isPhone || spec->id != "present") && (layout.hasRun || place.leadsAway);
+        const bool hasRoom =
+            (!layout.isSmall || spec->id != "present" || layout.fullScreen) && (layout.hasRun || place.leadsAway);
         const bool isWanted =
             (!layout.isQuiet || place.isEssential || place.leadsAway) && !m_unneeded.contains(spec->id);
         const bool isFixed =
             layout.hasWideStrip && place.bar == ButtonPlace::Bar::Strip && place.rank <= ButtonPlace::kLastFixed;
         widget->setSizePolicy(isFixed ? QSizePolicy::Fixed : QSizePolicy::Maximum, QSizePolicy::Fixed);
         widget->setVisible(hasRoom && isWanted && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
+        // On a phone, the title gets the padding of the buttons beside it.
+        if (widget->parent() == m_topBar)
+            widget->setMaximumWidth(layout.isPhone ? widget->minimumSizeHint().width() : QWIDGETSIZE_MAX);
     }
+    wrapStrip();
 }
 
 void Frame::apply(const WindowLayout& layout) {
@@ -293,25 +312,32 @@ void Frame::apply(const WindowLayout& layout) {
     m_window.menuBar()->setVisible(layout.menuBar);
     m_topBar->setVisible(layout.topBar);
     m_presentingControls->setVisible(layout.fullScreen);
+    const int gap = layout.isSmall ? kFrameGap / 2 : kFrameGap, side = layout.isPhone ? 0 : gap;
+    m_column->setContentsMargins(side, gap * 3 / 4, side, gap);
+    m_column->setSpacing(gap * 3 / 4);
+    for (QWidget* bar : {m_topBar, m_strip}) bar->layout()->setContentsMargins(gap - side, 0, gap - side, 0);
+    m_topButtons->setSpacing(gap);
+    m_viewAndCaption->setDirection(layout.isSideways ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_title->setMinimumWidth(layout.isPhone ? 0 : kLeastTitleWidth);
     m_across->setOrientation(layout.isUpright ? Qt::Vertical : Qt::Horizontal);
     m_strip->setVisible(layout.actionStrip);
-    for (QWidget* part : {static_cast<QWidget*>(m_down), m_captionBar})
-        if (part) part->setVisible(layout.hasRun);
+    if (m_captionBar) m_captionBar->setVisible(layout.hasRun);
+    m_down->setVisible(layout.hasRun && (layout.hasPicture || layout.sideDrawer.empty()));
+    m_views->parentWidget()->setVisible(layout.hasPicture);
     m_viewSwitcher->setVisible(layout.hasRun && !layout.isQuiet);
+    m_viewSwitcher->setFolded(!layout.hasViewTabs);
     m_viewControls->setVisible(!layout.isQuiet);
     m_presenterSlot->setVisible(layout.presenterStrip);
     m_notesSlot->setVisible(layout.presenterNotes);
     setTextPixels(*m_topBar, layout.textPixels);
     setTextPixels(*m_strip, layout.stripTextPixels);
-    const int rowHeight = layout.controlTextPixels * 17 / 7;
-    m_strip->setFixedHeight(layout.isPhone ? 2 * rowHeight + kFrameGap - 2 : rowHeight);
-    wrapStrip(layout.isPhone);
     for (QWidget* drawer : {m_sidePanels, m_bottomPanels})
         setTextPixels(*drawer, layout.isPresenting() ? layout.panelTextPixels : 0);
     setTextPixels(*m_bottomDrawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
-    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout);
+    QWidget* anchor = m_views;
+    if (!layout.hasPicture) anchor = layout.sideDrawer.empty() ? m_bottomPanels : m_sidePanels;
+    m_overlay->setAnchor(layout.home ? *this : *anchor, layout);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
     // Presenting is applied last, because a new theme and a new window size change the state again.
     if (!before || before->fullScreen != layout.fullScreen) applyFullScreen(layout.fullScreen);
@@ -323,6 +349,8 @@ void Frame::applyPanels(const WindowLayout& before) {
     const WindowLayout& layout = m_mode.layout();
     for (const std::string& id : {layout.view, layout.sideDrawer, layout.bottomDrawer})
         if (const PanelSpec* shown = panel(id)) stackOf(shown->area).setCurrentWidget(shown->widget);
+    if (layout.isSmall || before.isSmall)
+        stackWideRows(*m_bottomPanels, layout.isSmall ? kWidthOfPhonePanel : QWIDGETSIZE_MAX);
     m_sidePanels->setVisible(!layout.sideDrawer.empty());
     m_bottomDrawer->setVisible(!layout.bottomDrawer.empty());
     // A panel is no wider than its room in the class window, which would otherwise have to shrink the text.

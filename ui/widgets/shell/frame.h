@@ -17,8 +17,10 @@ namespace zab {
 
 class Actions;
 class Appearance;
+class FrameButton;
 class MessageOverlay;
 class Messages;
+class ViewSwitcher;
 class WindowMode;
 
 /// The only class that applies a WindowLayout. It decides nothing on its own.
@@ -66,7 +68,7 @@ public:
 private:
     struct Button {
         const ActionSpec* spec;
-        QWidget* widget;
+        FrameButton* widget;
     };
     QWidget* makeTopBar();
     QWidget* makePresentingControls();
@@ -76,7 +78,7 @@ private:
     QStackedWidget& stackOf(PanelSpec::Area area) const;
     void apply(const WindowLayout& layout);
     void applyFullScreen(bool isOn);
-    void wrapStrip(bool hasTwoRows);
+    void wrapStrip();
     void applyPanels(const WindowLayout& before);
 
     QMainWindow& m_window;
@@ -93,9 +95,11 @@ private:
     QStackedWidget *m_views, *m_sidePanels, *m_bottomPanels;
     QLabel *m_title = nullptr, *m_place = nullptr;
     QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
+    QBoxLayout* m_viewAndCaption = nullptr;
     QBoxLayout* m_firstStripButtons = nullptr;  ///< It is empty except on a phone.
     QWidget *m_runPage, *m_strip, *m_presenterSlot, *m_notesSlot;
-    QWidget *m_viewSwitcher = nullptr, *m_captionBar = nullptr;
+    ViewSwitcher* m_viewSwitcher = nullptr;
+    QWidget* m_captionBar = nullptr;
     QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
     QWidget *m_home = nullptr, *m_guide = nullptr, *m_pathEnd = nullptr;
     QWidget* m_viewControls = nullptr;  ///< the part of the presenting controls that the quiet window leaves out

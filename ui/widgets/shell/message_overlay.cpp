@@ -14,7 +14,6 @@
 #include <QStyle>
 #include <algorithm>
 #include <array>
-#include <limits>
 
 namespace zab {
 
@@ -117,7 +116,7 @@ void MessageOverlay::showMessages() {
             // Later, because the view may not have seen the same batch yet.
             QTimer::singleShot(0, this, &MessageOverlay::chooseCorner);
         }
-        if (!box) QTimer::singleShot(0, this, &MessageOverlay::uncoverCards);
+        if (!box) QTimer::singleShot(0, this, &MessageOverlay::uncoverPicture);
         if (!box) box = new Box(m_messages, message.owner, m_parent);
         setTextPixels(*box, m_textPixels);
         box->display(message);
@@ -131,24 +130,25 @@ void MessageOverlay::chooseCorner() {
     QSize box(0, -kMessageMargins.top());
     for (const auto& [owner, one] : m_boxes)
         box = {std::max(box.width(), one->width()), box.height() + one->height() + kMessageMargins.top()};
-    double least = std::numeric_limits<double>::max();
     const QRect area = QRect(m_anchor->mapToGlobal(QPoint()), m_anchor->size()) - kMessageMargins;
     for (int inset = 0; inset <= area.height() / 4; inset += std::max(1, box.height() / 2))
         for (const Qt::AlignmentFlag edge : {Qt::AlignBottom, Qt::AlignTop})
             for (const Qt::AlignmentFlag side : {Qt::AlignHCenter, Qt::AlignRight, Qt::AlignLeft}) {
                 const QRect room = area - QMargins(0, inset, 0, inset);
-                const double hidden = m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box, room));
-                if (hidden < least) least = hidden, m_corner = edge | side, m_inset = inset;
+                if (m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box, room))) continue;
+                m_corner = edge | side;
+                m_inset = inset;
+                return placeBoxes();
             }
-    m_takesRoom = least >= kCoversCard;
+    m_takesRoom = true;
     placeBoxes();
 }
 
-void MessageOverlay::uncoverCards() {
-    const auto coversCard = [this](const auto& box) {
-        return m_coverage({box.second->mapToGlobal(QPoint()), box.second->size()}) >= kCoversCard;
+void MessageOverlay::uncoverPicture() {
+    const auto coversSomething = [this](const auto& box) {
+        return m_coverage({box.second->mapToGlobal(QPoint()), box.second->size()});
     };
-    if (m_coverage && std::ranges::any_of(m_boxes, coversCard)) chooseCorner();
+    if (m_coverage && std::ranges::any_of(m_boxes, coversSomething)) chooseCorner();
 }
 
 bool MessageOverlay::isHidden(const UserMessage& message) const {

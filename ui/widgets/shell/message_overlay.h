@@ -19,15 +19,14 @@ public:
 
     /// `anchor` is the widget whose edge they cover.
     void setAnchor(QWidget& anchor, const WindowLayout& layout);
-    /// Says how much a box at that place, in global coordinates, would hide. A new message goes where that is least.
-    using Coverage = std::function<double(const QRect&)>;
-    /// A box that hides this much covers a card.
-    static constexpr double kCoversCard = 1e9;
+    /// Says whether a box at that place, in global coordinates, would hide something.
+    using Coverage = std::function<bool(const QRect&)>;
     void setCoverage(Coverage coverage) { m_coverage = std::move(coverage); }
-    /// Moves the messages to where they hide the least. Call it when another picture is under them.
+    /// Moves the messages to where they hide nothing, or else above the view. Call it when another picture is under
+    /// them.
     void chooseCorner();
-    /// Does the same, but only if a card has come to lie under a message.
-    void uncoverCards();
+    /// Does the same, but only if something has come to lie under a message.
+    void uncoverPicture();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -47,7 +46,7 @@ private:
     int m_rowHeight = 0;  ///< The row keeps this height while empty, so that a message does not move the view.
     Coverage m_coverage;
     Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;
-    bool m_takesRoom = false;  ///< No corner is free of cards.
+    bool m_takesRoom = false;  ///< No corner is free.
     int m_inset = 0;           ///< from the top or bottom edge, past a heading or a legend
     std::map<std::string, Box*> m_boxes;
 };

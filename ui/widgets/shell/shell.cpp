@@ -3,6 +3,7 @@
 
 #include "engine/core/base/phrases.h"
 #include "ui/features/files/whole_file.h"
+#include "ui/widgets/shell/dialog_pages.h"
 #include "ui/widgets/shell/draft_file.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/verdict_words.h"
@@ -42,6 +43,25 @@ UserMessage hintAtRest(const Notice& notice, const Shell& shell) {
     return hint;
 }
 
+void addMenuButtons(Shell& shell) {
+    const auto isSmall = [&shell] { return shell.mode.layout().isSmall; };
+    const Text panels = QT_TRANSLATE_NOOP("Shell", "Panels");
+    shell.actions.addMenu({"view.panels", panels, {"view", 21}});
+    shell.actions.add(
+        {.id = "panels",
+         .label = panels,
+         .tip = QT_TRANSLATE_NOOP("Shell", "Opens the details, the timeline, the plots, the console, and more"),
+         .button = {.bar = ButtonPlace::Bar::Top, .rank = 20, .isShown = std::not_fn(isSmall), .menu = "view.panels"},
+         .isSearchable = false},
+        {});
+    shell.actions.add(
+        {.id = "menus",
+         .label = QT_TRANSLATE_NOOP("Shell", "Menu"),
+         .button = {.bar = ButtonPlace::Bar::Top, .rank = 30, .isShown = isSmall, .isEssential = true, .menu = "bar"},
+         .isSearchable = false},
+        {});
+}
+
 }  // namespace
 
 Shell::Shell(const Workbench& workbench, QMainWindow& mainWindow)
@@ -50,7 +70,8 @@ Shell::Shell(const Workbench& workbench, QMainWindow& mainWindow)
       actions(mainWindow),
       documents(workbench),
       frame(*new Frame(mainWindow, workbench.appearance, mode, actions, messages)) {
-    actions.addMenu({"view.panels", QT_TRANSLATE_NOOP("Shell", "Panels"), {"view", 21}});
+    new DialogPages(window, mode, this);
+    addMenuButtons(*this);
     connectRun();
     connectDocuments();
 }
@@ -125,6 +146,7 @@ void Shell::refresh() {
         followRun();
     }
     actions.setReadOnly(!progress().can.takesCommands);
+    actions.setShowsKeys(!mode.layout().isSmall);
     actions.refresh();
     frame.refresh();
     emit refreshed();
@@ -138,6 +160,8 @@ void Shell::followRun() {
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
     const bool isToldByGuide = mode.state().isRunOfGuide && progress().branch.tells;
     mode.set(&WindowState::followsLesson, (isLesson(progress().branch) && isBesideLesson) || isToldByGuide);
+    const bool hasToldCaptions = progress().start == RunPlace() && progress().branch.text > 0;
+    mode.set(&WindowState::isOfCourse, mode.state().followsLesson || hasToldCaptions || progress().attempt);
     mode.set(&WindowState::hasDetailsLeftOut, !progress().details.isEverything());
     mode.set(&WindowState::hasQuestion, progress().asking.has_value());
     mode.set(&WindowState::realServers, showsReal() ? static_cast<int>(bench.feed.view()->servers.size()) : 0);

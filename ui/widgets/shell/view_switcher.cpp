@@ -9,25 +9,38 @@
 
 namespace zab {
 
-ViewSwitcher::ViewSwitcher(PanelTabs* tabs) : m_tabs(tabs), m_list((new FrameButton)->withWidth(7)) {
+ViewSwitcher::ViewSwitcher(PanelTabs* tabs, QAction& automatic) : m_tabs(tabs), m_list(new FrameButton) {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_tabs->setParent(this);
     m_list->setParent(this);
     m_list->setObjectName(QStringLiteral("viewList"));
     auto* menu = new QMenu(this);
     m_list->setMenu(menu);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+    connect(menu, &QMenu::aboutToShow, this, [this, menu, &automatic] {
         menu->clear();
+        menu->addAction(&automatic);
+        menu->addSeparator();
         for (int i = 0; i < m_tabs->count(); ++i)
             menu->addAction(m_tabs->tabText(i), this, [this, i] { emit m_tabs->tabBarClicked(i); });
     });
     connect(m_tabs, &PanelTabs::relisted, this, [this] {
         m_list->setText(m_tabs->tabText(m_tabs->currentIndex()) + QStringLiteral(" ▾"));
-        if (m_tabs->isHidden()) arrange();  // hidden tabs do not report a new size
+        if (!m_tabs->isHidden()) return;
+        updateGeometry();  // Hidden tabs do not report a new size.
+        arrange();
     });
 }
 
-QSize ViewSwitcher::sizeHint() const { return {m_tabs->widthOfTabs(true), m_list->sizeHint().height()}; }
+void ViewSwitcher::setFolded(bool isFolded) {
+    if (std::exchange(m_isFolded, isFolded) == isFolded) return;
+    updateGeometry();
+    arrange();
+}
+
+QSize ViewSwitcher::sizeHint() const {
+    if (m_isFolded) return m_list->minimumSizeHint();
+    return {m_tabs->widthOfTabs(true), m_list->sizeHint().height()};
+}
 
 QSize ViewSwitcher::minimumSizeHint() const { return m_list->minimumSizeHint(); }
 
@@ -39,8 +52,8 @@ bool ViewSwitcher::event(QEvent* event) {
 }
 
 void ViewSwitcher::arrange() {
-    const bool fits = m_tabs->widthOfTabs(false) <= width();
-    const int listWidth = minimumSizeHint().width();
+    const bool fits = !m_isFolded && m_tabs->widthOfTabs(false) <= width();
+    const int listWidth = std::min(width(), m_list->sizeHint().width());
     m_tabs->setGeometry(rect());
     m_list->setGeometry(width() - listWidth, 0, listWidth, height());
     m_tabs->setVisible(fits);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tabs of the views, or a drop-down list of them where the tabs have no room.
+// The tabs of the views, or a drop-down list of them where the tabs are unwanted or have no room.
 #pragma once
 
 #include <QWidget>
@@ -11,8 +11,10 @@ class PanelTabs;
 
 class ViewSwitcher : public QWidget {
 public:
-    /// Becomes the parent of `tabs`.
-    explicit ViewSwitcher(PanelTabs* tabs);
+    /// Becomes the parent of `tabs`. The list begins with `automatic`.
+    ViewSwitcher(PanelTabs* tabs, QAction& automatic);
+    /// Shows the list even where the tabs have room.
+    void setFolded(bool isFolded);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -24,6 +26,7 @@ private:
 
     PanelTabs* m_tabs;
     FrameButton* m_list;
+    bool m_isFolded = false;
 };
 
 }  // namespace zab

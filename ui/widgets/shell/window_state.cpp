@@ -41,23 +41,30 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.holdsClassPicture = layout.hasClassWindow && layout.home && !isPageForClass;
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
     layout.isPhone = state.size.width() < 43 * layout.textPixels;
-    layout.menuBar = !layout.fullScreen;
+    constexpr int kLeastHeightOfDesktop = 450;
+    layout.isSmall = layout.isPhone || state.size.height() < kLeastHeightOfDesktop;
+    layout.isSideways = layout.isSmall && !layout.isPhone && !layout.fullScreen;
+    layout.menuBar = !layout.fullScreen && !layout.isSmall;
     if (layout.home) return layout;
 
-    layout.topBar = !layout.fullScreen;
+    const bool setsUp = state.sideDrawer == "ensemble";
+    layout.topBar = !layout.fullScreen && !setsUp;
+    layout.hasViewTabs = !layout.isSmall && (!state.isOfCourse || state.wantsEverything);
     layout.controlTextPixels = layout.fullScreen ? std::max(13, state.size.height() / 72) : layout.textPixels;
     layout.isQuiet = (state.isOnPath || state.isStory) && !state.showsEverything();
     layout.hasMessageRow = state.followsLesson || layout.isQuiet;
-    const bool hasRoomToSpare = state.bottomDrawer.empty() && state.size.height() >= 36 * layout.textPixels;
-    if (layout.hasMessageRow && hasRoomToSpare)
+    const bool isTall = state.size.height() >= (layout.isPhone ? 52 : 36) * layout.textPixels;
+    layout.optionPixels = isTall ? layout.textPixels * 16 / 5 : layout.textPixels * 20 / 7;
+    if (layout.hasMessageRow && isTall && state.bottomDrawer.empty())
         layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
-    layout.actionStrip = !state.followsLesson && !layout.isQuiet;
+    layout.actionStrip = !state.followsLesson && !layout.isQuiet && !setsUp;
     layout.options = state.hasQuestion || state.hasClaim;
     layout.presenterNotes = state.hasPresenterView && layout.hasClassWindow && state.isScreenPrivate;
     layout.presenterStrip = state.hasPresenterView && !layout.presenterNotes;
     layout.view = !state.chosenView.empty() ? state.chosenView : state.heldView;
     if (layout.view.empty()) layout.view = state.neededView;
     if (layout.view.empty()) layout.view = kDefaultView;
+    if (layout.isSmall && layout.view == "all") layout.view = "writes";  // Nobody could read All there.
     layout.sideDrawer = state.sideDrawer;
     layout.bottomDrawer = state.bottomDrawer;
     if (state.hasOnlySummary) {
@@ -65,6 +72,8 @@ WindowLayout layoutFor(const WindowState& state) {
         layout.sideDrawer = "summary";
         layout.bottomDrawer.clear();
     }
+    layout.hasPicture = !layout.isSmall || (layout.sideDrawer.empty() && layout.bottomDrawer.empty());
+    if (layout.isSmall && !layout.sideDrawer.empty()) layout.bottomDrawer.clear();
     layout.sideWidth = sideWidthFor(state.size, layout.textPixels);
     if (layout.hasClassWindow)
         layout.sideWidth = std::min(sideWidthFor(layout.classRoom, layout.panelTextPixels), state.size.width() * 2 / 5);

@@ -25,6 +25,7 @@ struct WindowState {
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
+    bool isOfCourse = false;         ///< The run is a lesson, a claim, a challenge, or a branch of one.
     bool isOnPath = false;           ///< The lesson is a stop of the two hours, a problem, or what follows them.
     bool isProblem = false;          ///< The lesson is a problem.
     bool isStory = false;            ///< The lesson is a story, on a path or not.
@@ -61,12 +62,16 @@ struct WindowLayout {
     bool fullScreen = false, hasClassWindow = false;    ///< These two ways of presenting exclude each other.
     bool holdsClassPicture = false;  ///< The lecturer is on a private page, so the class keeps its last picture.
     bool isQuiet = false;            ///< A newcomer sees only the controls that lead through the lesson.
+    bool hasViewTabs = true;         ///< Otherwise, one menu offers the views, and the title gets the room.
     bool hasMessageRow = false;      ///< Messages have a row of their own below the view.
     int messageRowPixels = 0;        ///< That row keeps this height even while it is empty.
     bool isUpright = false;          ///< what is usually side by side is stacked
     bool isPhone = false;            ///< controls that are not needed for a lesson are left out
-    bool hasRun = true;              ///< the views and the caption bar; without them, the side drawer fills the window
-    bool hasWideStrip = false;       ///< The request buttons need not shrink, whichever others appear.
+    bool isSmall = false;       ///< This is a phone held either way: one button has the menus, and dialogs fill it.
+    bool isSideways = false;    ///< Such a screen is too low for the caption bar below the view, so it is beside it.
+    bool hasRun = true;         ///< the views and the caption bar; without them, the side drawer fills the window
+    bool hasPicture = true;     ///< A phone has no room for both, so it shows an open drawer instead.
+    bool hasWideStrip = false;  ///< The request buttons need not shrink, whichever others appear.
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false, presenterNotes = false;
     std::string view, sideDrawer, bottomDrawer;
@@ -76,10 +81,12 @@ struct WindowLayout {
     int panelTextPixels = 14;    ///< Panels and pages use this size, which is large while presenting.
     int classTextPixels = 0;     ///< The class window enlarges the panels' text to this size.
     QSize classRoom = {};        ///< A panel of this size would fill the class window.
+    int optionPixels = 0;        ///< This is the height of an option where they are stacked.
     int sideWidth = 0;           ///< This is the side drawer's width, or its height when it is below the view.
     int bottomHeight = 0;
 
     bool isPresenting() const { return fullScreen || hasClassWindow; }
+    bool stacksOptions() const { return isUpright || isSideways; }
     bool operator==(const WindowLayout&) const = default;
 };
 

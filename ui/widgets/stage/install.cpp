@@ -104,23 +104,20 @@ void keepStageState(Shell& shell, TwinStages& stages) {
     });
 }
 
-/// The area of the texts that a box at `place` would hide. Buttons count four times. The mark that says
-/// whether the run plays outweighs them all, and a card outweighs that.
-double hiddenBy(const QRect& place, const StageView& stage) {
-    if (!stage.isVisible()) return 0;
+/// A box at `place` would hide a text, a button or a card.
+bool hidesSomething(const QRect& place, const StageView& stage) {
+    if (!stage.isVisible()) return false;
     const QRectF inWidget(stage.mapFromGlobal(place.topLeft()), place.size());
     const QRectF box = stage.sceneTransform().inverted().mapRect(inWidget);
-    const auto areaOf = [&box](const QRectF& rect) { return (rect & box).width() * (rect & box).height(); };
-    double hidden = 0;
-    for (const ShapeGroup& thing : stage.scene().things) {
+    constexpr QMarginsF kAroundText(6, 6, 6, 6);  // A badge is that much larger than its text.
+    const auto isHiddenText = [&](const Shape& one) {
+        return one.kind == ShapeKind::Label && one.rect.intersects(box + kAroundText);
+    };
+    return std::ranges::any_of(stage.scene().things, [&](const ShapeGroup& thing) {
         const bool isCard = thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client;
-        if (isCard && thing.bounds.intersects(box)) hidden += MessageOverlay::kCoversCard;
-        if (isTimeMark(thing) && thing.bounds.intersects(box)) hidden += MessageOverlay::kCoversCard / 100;
-        if (thing.command) hidden += 4 * areaOf(thing.bounds);
-        for (const Shape& shape : thing.shapes)
-            if (shape.kind == ShapeKind::Label) hidden += areaOf(shape.rect) * (thing.target ? 2 : 1);
-    }
-    return hidden;
+        return ((isCard || thing.command || isTimeMark(thing)) && thing.bounds.intersects(box)) ||
+               std::ranges::any_of(thing.shapes, isHiddenText);
+    });
 }
 
 void addReduceMotion(Shell& shell, TwinStages& stages) {
@@ -171,9 +168,9 @@ void installStage(Shell& shell) {
                       [stages] { stages->stage().resetLayout(); });
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in a view"),
                              QT_TRANSLATE_NOOP("Shell", "Move from item to item. Press Enter to open an item's menu."));
-    shell.frame.overlay().setCoverage([stages](const QRect& place) { return hiddenBy(place, stages->stage()); });
+    shell.frame.overlay().setCoverage([stages](const QRect& place) { return hidesSomething(place, stages->stage()); });
     const auto uncover = [&shell] {
-        if (!shell.progress().playing) shell.frame.overlay().uncoverCards();
+        if (!shell.progress().playing) shell.frame.overlay().uncoverPicture();
     };
     QObject::connect(&shell, &Shell::refreshed, stages, uncover, Qt::QueuedConnection);
     connectStage(shell, *stages);

@@ -17,18 +17,18 @@ namespace {
 void addShowEverything(Shell& shell) {
     const QString key = QStringLiteral("window/showsEverything");
     const auto isOn = [&shell] { return shell.mode.state().wantsEverything; };
-    const auto matters = [&shell] { return shell.mode.state().hasDetailsLeftOut && !shell.mode.state().isRunOfGuide; };
-    const auto buttonLabel = [&shell] {
-        return shell.mode.layout().isPhone ? QCoreApplication::translate("Shell", "More")
-                                           : QCoreApplication::translate("Shell", "Show everything");
+    // An upright phone needs the button's room for the title, so there the entry in the menu has to do.
+    const auto matters = [&shell] {
+        const WindowState& state = shell.mode.state();
+        const bool bringsTabs = state.isOfCourse && !shell.mode.layout().isSmall && !shell.mode.layout().fullScreen;
+        return bringsTabs || (state.hasDetailsLeftOut && !state.isRunOfGuide && !shell.mode.layout().isPhone);
     };
     shell.actions.add(
         {.id = "view.everything",
          .label = QT_TRANSLATE_NOOP("Shell", "Show everything"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Also shows the details and controls that this lesson leaves out"),
          .menu = {"view.options", 0},
-         .button =
-             {.bar = ButtonPlace::Bar::Top, .rank = 1, .label = buttonLabel, .isShown = matters, .isEssential = true},
+         .button = {.bar = ButtonPlace::Bar::Top, .rank = 1, .isShown = matters, .isEssential = true},
          .isChecked = isOn},
         [&shell, isOn] { shell.mode.set(&WindowState::wantsEverything, !isOn()); });
     QObject::connect(&shell, &Shell::restoringSettings, &shell, [&shell, key, isOn] {

@@ -1,10 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/presenting.h"
 
+#include "engine/core/platform/browser.h"
 #include "ui/widgets/controls/blank_cover.h"
+#include "ui/widgets/controls/wayland.h"
 #include "ui/widgets/shell/shell.h"
 
 namespace zab {
+namespace {
+
+[[maybe_unused]] void addFullScreen(Shell& shell) {
+    shell.actions.add({.id = "view.fullScreen",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Full screen"),
+                       .keys = "F11",
+                       .menu = {"view.options", 30},
+                       .isEnabled = [&shell] { return !shell.mode.layout().fullScreen; }},
+                      [&window = shell.window] {
+                          if (window.isFullScreen())
+                              leaveFullScreen(window, window.windowState() & ~Qt::WindowFullScreen);
+                          else window.setWindowState(window.windowState() | Qt::WindowFullScreen);
+                      });
+}
+
+}  // namespace
 
 Presenting::Presenting(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto presents = [&shell] { return shell.mode.state().presents; };
@@ -37,6 +55,8 @@ Presenting::Presenting(Shell& shell) : QObject(&shell), m_shell(shell) {
                                   .isEssential = true},
                        .isSearchable = false},
                       [this] { stop(); });
+    // A browser has this key itself.
+    if constexpr (!platform::kIsBrowser) addFullScreen(shell);
     addBlankScreen();
     connect(&shell, &Shell::refreshed, this, &Presenting::sayWhatClassSees);
     connect(&shell, &Shell::savingSettings, this, &Presenting::stop);

@@ -185,6 +185,7 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
     if (drag == Private::Drag::Pressed && d->partitioning) return d->switchSide(d->cardAt(at));
     if (drag == Private::Drag::Pan) return d->hover(at);
     if (drag == Private::Drag::Server) {
+        emit serverDropped();
         emit serversMoved();
         return d->hover(at);
     }

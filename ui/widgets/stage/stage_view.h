@@ -120,6 +120,8 @@ signals:
     /// The user wants to see the client that was just opened.
     void threadsRequested();
     void serversMoved();
+    /// The user has dragged a server to another place. serversMoved() follows.
+    void serverDropped();
     void openedClientsChanged();
 
 protected:

@@ -9,6 +9,13 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 namespace zab {
+namespace {
+
+bool isOffered(ViewKind kind, const Shell& shell) {
+    return canShow(kind, shell.bench.feed.view()->source) && (kind != ViewKind::All || !shell.mode.layout().isSmall);
+}
+
+}  // namespace
 
 ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_shell(shell), m_stages(stages) {
     for (const ViewKind kind : viewsInOrder())
@@ -17,18 +24,19 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
                         .area = PanelSpec::Area::View,
                         .rank = 1,
                         .keys = viewKeys(kind),
-                        .isAvailable = [&shell, kind] { return canShow(kind, shell.bench.feed.view()->source); },
+                        .isAvailable = [&shell, kind] { return isOffered(kind, shell); },
                         .widget = &stages});
     const auto isAuto = [&shell] { return shell.mode.state().chosenView.empty(); };
+    const auto hasButton = [&shell] { return shell.progress().can.hasScript && shell.mode.layout().hasViewTabs; };
     shell.actions.add(
         {.id = "view.auto",
-         .label = QT_TRANSLATE_NOOP("Shell", "Auto"),
+         .label = QT_TRANSLATE_NOOP("Shell", "Auto-switch"),
          .tip = QT_TRANSLATE_NOOP(
              "Shell",
              "Switches views automatically to match the lesson or your actions, until you choose a view yourself"),
          .keys = "Alt+Shift+A",
          .menu = {"view", 1},
-         .button = {ButtonPlace::Bar::Top, 0, {}, [&shell] { return shell.progress().can.hasScript; }},
+         .button = {ButtonPlace::Bar::Top, 0, {}, hasButton},
          .isChecked = isAuto},
         [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });
     addSplitActions();

@@ -112,6 +112,8 @@ QString topicTitle(ResultTopic topic) {
     return {};
 }
 
+QString topicButtonText(ResultTopic topic) { return TopicText::tr("About %1").arg(topicTitle(topic).toLower()); }
+
 QString topicAnswer(const std::vector<ChangeLine>& lines, const MyIds& ids) {
     constexpr qsizetype kLeastSentences = 2;
     QStringList sentences = sentencesOfLines(lines, ids);

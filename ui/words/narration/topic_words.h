@@ -12,6 +12,8 @@ namespace zab {
 inline constexpr qsizetype kBytesOfCaption = 200;
 
 QString topicTitle(ResultTopic topic);
+/// The label of the button that makes the caption tell this topic.
+QString topicButtonText(ResultTopic topic);
 
 /// Returns as many sentences about these lines as fit in a caption. Lines with equal fates share one.
 QString topicAnswer(const std::vector<ChangeLine>& lines, const MyIds& ids);

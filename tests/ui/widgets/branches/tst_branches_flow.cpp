@@ -200,7 +200,7 @@ private slots:
         compareAfter(CrashServer{ServerId{2}});
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
         QVERIFY(down(kA) == "5" && down(kB) == "2");
-        click("details");
+        trigger("details");
         QVERIFY(details().isVisible() && at(kA).isVisible() && at(kB).isVisible());
         const auto reasonOfS5 = [this](std::size_t side) {
             clickServer(side, ServerId{5});

@@ -92,7 +92,8 @@ private slots:
 
     void aForbiddenRepairHasNoButton() {
         open("back-in-time");
-        perform("write, details");
+        perform("write");
+        trigger("details");
         auto* page = details().findChild<QTextBrowser*>();
         const QString question = QStringLiteral("Why does S3's tree lack");
         QTRY_VERIFY(page->toPlainText().contains(question));

@@ -43,7 +43,7 @@ private slots:
     void cleanup() { dropWindow(); }
 
     void withNothingSelectedItExplainsTheEnsemble() {
-        click("details");
+        trigger("details");
         expect("Why is S5 the leader?");
         expect("No server changes its role");
         for (const int id : {1, 2, 3}) clickPower(id);
@@ -94,7 +94,7 @@ private slots:
         strandAWrite();
         expect("The partition separates S5 from S1, S2, and S3.");
         QTRY_COMPARE(ringsOfNamed(), 5);
-        click("details");
+        trigger("details");
         QTRY_COMPARE(ringsOfNamed(), 0);
     }
 

@@ -47,7 +47,7 @@ private slots:
         trigger("client.add");
         trigger("client.add");
         const SimTime paused = view().now;
-        click("client.plays");
+        trigger("client.plays");
         createAs(1);
         createAs(2);
         QCOMPARE(view().now, paused);

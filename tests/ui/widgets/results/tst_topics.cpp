@@ -74,7 +74,7 @@ private slots:
         crashTheLeaderUnderALock();
         const QString first = caption();
         const QSize picture = stage().size();
-        QCOMPARE(offered(), QStringList({"Servers", "Requests", "Sessions", "Locks", "Edit"}));
+        QCOMPARE(offered(), QStringList({"About servers", "About requests", "About sessions", "About locks", "Edit"}));
         click("topic.servers");
         QVERIFY(caption().startsWith("S4 took over from S5") && !caption().contains("/lock"));
         QCOMPARE(shownView(), "election");
@@ -97,7 +97,7 @@ private slots:
         for (const int server : {1, 2, 3}) clickPower(server);
         click("run.play");
         click("read");
-        QVERIFY2(caption().contains("never sent (CONNECTIONLOSS)") && offered().contains("Requests"),
+        QVERIFY2(caption().contains("never sent (CONNECTIONLOSS)") && offered().contains("About requests"),
                  qPrintable(caption()));
         trigger("client.plays");
         click("read");
@@ -115,7 +115,7 @@ private slots:
         crashTheLeaderUnderALock();
         clickPower(5);
         click("run.play");
-        QVERIFY(offered().contains("Servers") && !offered().contains("Requests"));
+        QVERIFY(offered().contains("About servers") && !offered().contains("About requests"));
         click("topic.servers");
         QCOMPARE(exported().count("the clients reconnected"), 1);
     }

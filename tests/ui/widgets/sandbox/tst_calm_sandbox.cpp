@@ -48,7 +48,7 @@ private slots:
         makeWindow();
         trigger("share.paste");
         QCOMPARE(caption(), result);
-        QVERIFY(button("race") && button("console") && !button("branch.back") && !button("branch.compare"));
+        QVERIFY(button("sandbox.newExperiment") && !button("branch.back") && !button("branch.compare"));
         click("undo");
         QCOMPARE(view().leader, ServerId{5});
         click("sandbox.newExperiment");
@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(view().step, step);
         QCOMPARE(caption(), sentence);
         QCOMPARE(message("lesson"), QString());
-        QVERIFY(button("race") && button("console") && !button("branch.back"));
+        QVERIFY(button("sandbox.newExperiment") && !button("branch.back"));
         if (!view().leader) press(Qt::Key_Space);
         QCOMPARE(view().leader, ServerId{5});
     }
@@ -94,7 +94,7 @@ private slots:
         dropWindow();
         makeWindow();
         trigger("share.paste");
-        QVERIFY(view().leader && button("race") && button("console"));
+        QVERIFY(view().leader && button("sandbox.newExperiment"));
     }
 
     void theKeyLStaysInASandboxWithoutALesson() {
@@ -118,7 +118,7 @@ private slots:
 
     void everyContextMenuLeavesTheWindowAsItWas() {
         for (const char* name : {"write", "watch", "lock", "client.plays", "write", "run.next", "run.next"})
-            click(name);
+            trigger(name);
         std::set<HitKind> kinds;
         for (const ViewKind kind : kAllViews) {
             showView(std::string(viewName(kind)));
@@ -177,7 +177,7 @@ private slots:
     void theRequestButtonsNeverMove() {
         const auto places = [this] {
             QList<QRect> all;
-            for (const char* name : {"write", "read", "watch", "lock", "release", "race", "client.target"})
+            for (const char* name : {"write", "read", "watch", "lock", "release", "client.target"})
                 all << button(name)->geometry();
             return all;
         };

@@ -124,7 +124,7 @@ private slots:
     }
     void anAdditionSurvivesBackUndoRedoAndRecovery() {
         QFETCH(QString, detour);
-        click("client.plays");
+        trigger("client.plays");
         trigger("sandbox.addServer");
         QVERIFY(!server(6).member);
         if (detour == "back") QVERIFY(clickUntil("run.back", [this] { return view().servers.size() == 5; }));

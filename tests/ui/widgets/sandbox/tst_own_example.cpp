@@ -120,7 +120,7 @@ private slots:
         QVERIFY(!button("use")->isEnabled());
         click("lecture.ask");
         QVERIFY(!QApplication::activeModalWidget());
-        click("write");
+        press(Qt::Key_K, Qt::ControlModifier);
         clickPower(1);
         press(Qt::Key_F5);
         QVERIFY(shell().isShown("ensemble") && !progress().branch.hasWork() && !shell().mode.state().isPresenting());
@@ -131,7 +131,7 @@ private slots:
         emit cell("applied5").textEdited({});
         rest();
         QVERIFY(button("use")->isEnabled());
-        click("write");
+        clickPower(1);
         QVERIFY(!shell().isShown("ensemble") && !shell().messages.find("ensemble"));
     }
 

@@ -91,7 +91,7 @@ private slots:
     }
 
     void theButtonsSayWhatTheyAdd() {
-        const auto tip = [this](const char* name) { return button(name)->toolTip().section('\n', 0, 0); };
+        const auto tip = [this](const char* name) { return action(name).toolTip().section('\n', 0, 0); };
         QCOMPARE(tip("write"), "By C1 on /a. This request adds C1, /a.");
         QCOMPARE(tip("lock"), "By C1–C3 on /lock. This request adds C1–C3, /lock.");
         click("read");
@@ -118,24 +118,24 @@ private slots:
 
     void aRaceSaysWhoWonAndWhy() {
         crashLeaderIfAsked();
-        click("race");
+        trigger("race");
         QVERIFY2(caption().contains("reached the leader first") && caption().contains("NODEEXISTS"),
                  qPrintable(caption()));
         QVERIFY(view().clients.at(0).server != view().clients.at(1).server);
         for (int again = 0; again < 8; ++again) {
-            click("race");
+            trigger("race");
             QVERIFY2(caption().contains("reached the leader last"), qPrintable(caption()));
         }
     }
 
     void heldWritesAreInFlightTogether() {
-        click("client.plays");
+        trigger("client.plays");
         click("write");
         const SimTime held = view().now;
         click("write");
         QCOMPARE(view().now, held);
         QCOMPARE(view().clients.at(0).outstanding, 2);
-        click("client.plays");
+        trigger("client.plays");
         QCOMPARE(view().clients.at(0).outstanding, 0);
         QCOMPARE(view().servers.front().tree.find("/a")->data, "value 2");
     }

@@ -176,7 +176,7 @@ private slots:
         trigger("show.ensemble");
         click("servers7");
         QCOMPARE(view().servers.size(), 7U);
-        clickText("Cancel (Esc)");
+        clickText("Cancel");
         QVERIFY(!shell().isShown("ensemble") && view().servers.size() == 3);
         QCOMPARE(view().step, step);
     }

@@ -130,6 +130,11 @@ private slots:
         }
     }
 
+    void theListOfKeysHasEachKeyOnce() {
+        const std::vector<Actions::KeyHelp> rows = shell().actions.keyHelp();
+        QCOMPARE(std::ranges::count(rows, "Ctrl+N", &Actions::KeyHelp::keys), 1);
+    }
+
     void everyEarlierKeyIsStillBound() {
         QList<QKeySequence> keys;
         for (const QAction* action : m_window->actions()) keys << action->shortcuts();
@@ -243,7 +248,7 @@ private slots:
             click(name);
         };
         present({1024, 768});
-        choose("viewList", 1);
+        choose("viewList", 3);  // Auto-switch and a separator come first.
         QVERIFY(shell().isShown("election"));
         m_window->resize(1920, 1080);
         rest();
@@ -265,6 +270,7 @@ private slots:
         rest();
         QVERIFY(title->text().endsWith("cold-start") && !title->text().contains("Incident"));
         trigger("real.leave");
+        trigger("view.everything");
         goTo("branch");
         for (const char* language : {"zh_CN", "en"}) {
             m_look.setLanguage(language);
@@ -272,7 +278,7 @@ private slots:
             QVERIFY(button("incident.back"));
             QCOMPARE(crampedControls(), QString());
         }
-        QCOMPARE(button("viewList") != nullptr, size.width() < kDesignSize.width());
+        QCOMPARE(button("viewList") != nullptr, size.width() <= kDesignSize.width());
     }
 
     void aLongMessageMovesTheViewDown() {

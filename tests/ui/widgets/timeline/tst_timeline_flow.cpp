@@ -28,7 +28,7 @@ private slots:
         rest();
         m_view = &part<TimelineView>();
         QVERIFY(!m_view->isVisible());
-        click("drawer");
+        trigger("drawer");
         QTRY_VERIFY(!m_view->visibleRegion().isEmpty() && m_view->frame().shownLanes >= 5);
         QCOMPARE(m_window->size(), QSize(1024, 740));
         QVERIFY(stage().height() > m_view->parentWidget()->height());

@@ -78,11 +78,11 @@ private slots:
         QCOMPARE(life(3), ServerLife::Up);
         QCOMPARE(life(4), ServerLife::Down);
         type("Shift+F6, Shift+F6");
-        for (int i = 0; i < 5 && focused()->objectName() != "details"; ++i) type("Tab");
-        QCOMPARE(focused()->objectName(), "details");
-        type("Space");
+        for (int i = 0; i < 5 && focused()->objectName() != "panels"; ++i) type("Tab");
+        QCOMPARE(focused()->objectName(), "panels");
+        trigger("details");
         QCOMPARE(details().inspection().badge, "S4");
-        type("Return");
+        trigger("details");
         QVERIFY(!details().isVisible());
         type("Ctrl+R");
         QCOMPARE(life(4), ServerLife::Up);

@@ -230,11 +230,11 @@ void TestFlows::everyKeyOfALecturerWorks() {
     QTRY_COMPARE(m_window->feed().trace().size(), EventId{0});
     key(Qt::Key_F5);
     QVERIFY(m_look.projector());
-    QVERIFY(!button("details"));
+    QVERIFY(!button("panels"));
     QVERIFY(part<CaptionBar>().isVisible());
     QTest::keyClick(m_window.get(), Qt::Key_Escape);
     QVERIFY(!m_look.projector());
-    QVERIFY(button("details"));
+    QVERIFY(button("panels"));
 }
 
 void TestFlows::staysResponsiveUnderLoad() {

@@ -95,7 +95,7 @@ void TestRoom::checkFit(const QSize& screen, const QString& where) {
     QVERIFY2(m_window->size() == screen, qPrintable(where));
     for (const auto& [name, place] : places()) QVERIFY2(m_window->rect().contains(place), qPrintable(where + ": " + name));
     QVERIFY2(captionLabel().heightForWidth(captionLabel().width()) <= captionLabel().height(), qPrintable(where));
-    for (const char* name : {"home", "details", "present", "run.back", "run.play", "run.next", "write", "lock", "client.target", "fault.partition"})
+    for (const char* name : {"home", "panels", "present", "run.back", "run.play", "run.next", "write", "lock", "client.target", "fault.partition"})
         if (const QWidget* found = button(name))
             QVERIFY2(found->visibleRegion().boundingRect().width() >= found->minimumSizeHint().width(), qPrintable(where + ": " + name));
 }
