@@ -21,9 +21,10 @@ void installGuide(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "Corrections…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "What to change in the study note, to copy or to save as a PDF")},
         [page] { page->showCorrections(); });
-    shell.actions.add(
-        {.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims"), .menu = {"problems", 2}},
-        [page] { page->retryMissedClaims(); });
+    shell.actions.add({.id = "guide.retry",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims"),
+                       .menu = {"problems.retry", 1}},
+                      [page] { page->retryMissedClaims(); });
 }
 
 }  // namespace zab

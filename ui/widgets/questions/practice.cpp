@@ -43,6 +43,7 @@ std::vector<Practice::Task> dueTasks() {
 Practice::Practice(Shell& shell, LessonMenus& lessons, StudyMode& study, Poll& poll)
     : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study), m_poll(poll) {
     shell.actions.addMenu({"problems", QT_TRANSLATE_NOOP("Shell", "Problems"), {"lessons", 30}});
+    shell.actions.addMenu({"problems.retry", QT_TRANSLATE_NOOP("Shell", "Retry"), {"problems", 2}});
     addRounds();
     addProblems();
     connect(&shell.documents, &Documents::opened, this, [this](const QString& file) {
@@ -73,7 +74,9 @@ void Practice::addRounds() {
             beginRound(dueTasks(), tr("No skill or question is due today. What you missed today is due tomorrow."));
         });
     actions.add(
-        {.id = "study.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"), .menu = {"problems", 2}},
+        {.id = "study.retry",
+         .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"),
+         .menu = {"problems.retry", 0}},
         [this] { beginRound(tasksOf(StudyRecord::wrong()), tr("You have no missed question from a lesson.")); });
 }
 
