@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/web/page_widgets.h"
 
+#include "engine/core/platform/browser.h"
+#include "ui/widgets/shell/dialog_pages.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QAbstractScrollArea>
@@ -16,10 +18,12 @@ namespace {
 
 class PageWidgets : public QObject {
 public:
-    explicit PageWidgets(Shell& shell) : QObject(&shell), m_main(shell.window) {
+    explicit PageWidgets(Shell& shell) : QObject(&shell), m_shell(shell), m_main(shell.window) {
         // A page has no taskbar, so a window that went behind the main one would be gone.
         m_main.setWindowFlags(m_main.windowFlags() | Qt::FramelessWindowHint | Qt::WindowStaysOnBottomHint);
         connect(&shell.documents, &Documents::opened, this, &PageWidgets::uncoverRun);
+        connect(&shell.mode, &WindowMode::changed, this, &PageWidgets::tellDepth);
+        platform::page::offer("goBack", [this](const QJsonArray&) { return goBack(); });
         qApp->installEventFilter(this);
     }
 
@@ -31,7 +35,36 @@ private:
         if (type == QEvent::Polish) prepare(*widget);
         const bool isShownAgain = type == QEvent::WindowStateChange && widget->isVisible() && widget->isFullScreen();
         if ((type == QEvent::Show || isShownAgain) && widget != &m_main) fitOnPage(*widget);
+        if (type == QEvent::Show && widget->isWindow())
+            QMetaObject::invokeMethod(this, &PageWidgets::tellDepth, Qt::QueuedConnection);
         return false;
+    }
+
+    bool isOnHome() const {
+        const WindowLayout& layout = m_shell.mode.layout();
+        return layout.home && !layout.guide && !layout.pathEnd;
+    }
+
+    /// The page keeps an entry in the browser's history for each time that Back has something to do here.
+    void tellDepth() const {
+        const bool hasMenu = QApplication::activePopupWidget() != nullptr;
+        const auto depth = static_cast<int>(openDialogsOf(m_main).size()) + (hasMenu ? 1 : 0) + (isOnHome() ? 0 : 1);
+        platform::page::call("setDepth", {depth});
+    }
+
+    /// Returns false if Back should leave the site.
+    bool goBack() const {
+        if (QApplication::activePopupWidget()) {
+            while (QWidget* menu = QApplication::activePopupWidget()) menu->close();
+            return true;
+        }
+        if (const QList<QWidget*> dialogs = openDialogsOf(m_main); !dialogs.isEmpty()) {
+            (QApplication::activeModalWidget() ? QApplication::activeModalWidget() : dialogs.last())->close();
+            return true;
+        }
+        if (isOnHome()) return false;
+        m_shell.actions.action("home").trigger();
+        return true;
     }
 
     static void prepare(QWidget& widget) {
@@ -44,6 +77,7 @@ private:
     // Qt would let an ordinary window fill the page, without a button that closes it.
     void fitOnPage(QWidget& window) const {
         if (window.windowType() != Qt::Window && window.windowType() != Qt::Tool) return;
+        if (m_shell.mode.layout().isSmall) return window.setWindowState(Qt::WindowNoState);  // DialogPages places it.
         constexpr QMargins kFrame(6, 32, 6, 6);
         const QRect room = m_main.geometry() - kFrame;
         QRect place = window.isFullScreen() ? window.normalGeometry() : window.geometry();
@@ -61,6 +95,7 @@ private:
             if (window != &m_main && window->windowType() == Qt::Window) window->hide();
     }
 
+    Shell& m_shell;
     QWidget& m_main;
 };
 

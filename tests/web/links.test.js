@@ -30,6 +30,28 @@ inBrowsers((test) => {
         await tab.shows("让两台服务器同时处于 LEADING");
     });
 
+    test("Back closes a dialog, then leads to Home, and only then leaves", async (visit) => {
+        const page = await visit.newPage({ width: 390, height: 780 });
+        await page.goto(`${visit.server.address}empty.html`);
+        await page.goto(visit.server.address);
+        const tab = new Tab(page);
+        await tab.loaded();
+        const back = () => page.evaluate(() => history.back());
+        await tab.click("path");
+        await tab.until((state) => !state.isHome);
+        for (const close of [() => tab.click("close"), back]) {
+            await tab.app("trigger", "study.progress");
+            await tab.place("dialogPage");
+            await close();
+            await until(async () => !await tab.app("locate", "dialogPage"), "the dialog to close");
+            assert.ok(!(await tab.state()).isHome);
+        }
+        await back();
+        await tab.until((state) => state.isHome);
+        await back();
+        await until(() => page.url().endsWith("empty.html"), "the site to be left");
+    });
+
     test("a damaged link says so, as text", async (visit) => {
         const tab = await visit.open("#lesson=%3Cb%3Ex&lang=en");
         assert.ok((await tab.state()).isHome);

@@ -4,6 +4,7 @@ import { app, exists, pageWith, program, setProgram, writeFile } from "./app.js"
 import { readClipboard, takeOverClipboard, writeClipboard } from "./clipboard.js";
 import * as downloads from "./downloads.js";
 import { canWriteOver, chooseFiles, chooseName, handOver, openFiles } from "./files.js";
+import { followHistory, setDepth } from "./history.js";
 import { adaptInput, setTyping } from "./input.js";
 import { askOtherTabs, beforeReload, loadJournals, rememberTab, storage, storeJournal } from "./storage.js";
 import { languageInAddress, linkInAddress, say, startLanguage } from "./texts.js";
@@ -57,8 +58,8 @@ const services = {
         return name === "en" ? null : downloads.loadChineseFont();
     },
     loadImages: downloads.loadImages,
-    canWriteOver, chooseFiles, chooseName, fileChanged, keepScreenAwake, readClipboard, setFullScreen, setTyping,
-    writeClipboard,
+    canWriteOver, chooseFiles, chooseName, fileChanged, keepScreenAwake, readClipboard, setDepth, setFullScreen,
+    setTyping, writeClipboard,
 };
 
 /** Returns the compiled program, and the other files by their paths. */
@@ -80,6 +81,7 @@ async function download() {
 
 function listen() {
     takeOverClipboard();
+    followHistory();
     addEventListener("hashchange", () => {
         if (languageInAddress()) app("useLanguage", languageInAddress());
         app("openLink", linkInAddress());
