@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace zab {
@@ -20,6 +21,14 @@ inline std::vector<std::string_view> splitAt(char sign, std::string_view text) {
     }
     parts.push_back(text);
     return parts;
+}
+
+/// The texts of the items, with `separator` between them.
+std::string joinEach(const auto& items, std::string_view separator, const auto& textOf) {
+    std::string text;
+    std::string_view between;
+    for (const auto& item : items) text.append(std::exchange(between, separator)).append(textOf(item));
+    return text;
 }
 
 /// Nothing unless all of the text is one number, perhaps with a minus.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands and whole documents as .lab lines: what the parser reads back as the same.
+#include "engine/core/base/split.h"
 #include "engine/script/language/fault_lines.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/request_lines.h"
@@ -21,9 +22,7 @@ using script::timeText;
 std::string name(ActorId a) { return toString(a); }
 
 std::string list(const std::vector<ServerId>& servers) {
-    std::string out;
-    for (const ServerId s : servers) out += (out.empty() ? "" : " ") + name(s);
-    return out;
+    return joinEach(servers, " ", [](ServerId s) { return name(s); });
 }
 
 std::string linkName(ActorId a, ActorId b) { return b != ActorId() ? name(a) + "-" + name(b) : name(a); }

@@ -2,6 +2,7 @@
 #include "engine/script/player/expectation.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/split.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/event_index.h"
@@ -26,9 +27,7 @@ std::string textOfReply(const Client& c) {
     const Reply& r = c.lastReply();
     if (isCreate(c.answered()) || c.answered() == OpCode::Sync) return r.path;
     if (!isGetChildren(c.answered())) return r.data;
-    std::string text;
-    for (const std::string& child : r.children) text += (text.empty() ? "" : " ") + child;
-    return text;
+    return joinEach(r.children, " ", std::identity());
 }
 
 /// One answer for each kind of condition.
@@ -193,8 +192,7 @@ public:
         return part && part->state == c.state ? Phrase() : recipeWords(m_world, c.client, c.path);
     }
     Phrase operator()(const that::Holds& c) const {
-        std::string who;
-        for (const ClientId holder : holdersOf(m_world, c.path)) who += (who.empty() ? "" : ", ") + toString(ActorId(holder));
+        const std::string who = joinEach(holdersOf(m_world, c.path), ", ", [](ActorId holder) { return toString(holder); });
         if (who == (c.client ? toString(ActorId(c.client)) : "")) return {};
         return who.empty() ? say::nobodyHolds(c.path) : say::isHeldBy(c.path, who);
     }

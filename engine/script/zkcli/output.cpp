@@ -10,12 +10,6 @@
 namespace zab::zkcli {
 namespace {
 
-std::string joinEach(const auto& items, std::string_view separator, const auto& textOf) {
-    std::string text;
-    for (const auto& item : items) text.append(&item == &items.front() ? "" : separator).append(textOf(item));
-    return text;
-}
-
 /// As Java's Date.toString().
 std::string dateText(std::int64_t timeMs) {
     constexpr std::array kWeekdays{"Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"};

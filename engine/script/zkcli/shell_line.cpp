@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 namespace zab::zkcli {
 namespace {
@@ -83,9 +84,7 @@ Words shellWordsOf(std::string_view line) {
 }
 
 std::string joinedWords(Words::const_iterator first, Words::const_iterator end) {
-    std::string text;
-    for (auto word = first; word != end; ++word) text.append(word == first ? "" : " ").append(*word);
-    return text;
+    return joinEach(std::span(first, end), " ", std::identity());
 }
 
 bool readServerScript(const Words& words, ShellLine& line) {

@@ -198,9 +198,7 @@ Phrase whyNoQuorum(const World& world) {
 }
 
 std::string namesOf(const Servers& servers) {
-    std::string names;
-    for (const ServerId s : servers) names.append(names.empty() ? "" : " ").append(toString(s));
-    return names;
+    return joinEach(servers, " ", [](ServerId s) { return toString(s); });
 }
 
 /// Two at a time: "%1, %2" joins clauses elsewhere, and Chinese has another comma for lists.

@@ -2,6 +2,7 @@
 #include "engine/zookeeper/zab/variants.h"
 
 #include "engine/core/base/check.h"
+#include "engine/core/base/split.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
@@ -144,9 +145,7 @@ std::optional<Release> servedReleaseByName(std::string_view name) {
 }
 
 std::string servedReleaseNames() {
-    std::string names;
-    for (const ServedRelease& one : kServedReleases) names.append(names.empty() ? "" : ", ").append(toString(one.release));
-    return names;
+    return joinEach(kServedReleases, ", ", [](const ServedRelease& one) { return toString(one.release); });
 }
 
 std::string versionText(std::optional<Release> served) {
