@@ -10,16 +10,6 @@
 #include <algorithm>
 
 namespace zab::verdicts {
-namespace {
-
-/// Returns -1 for a write that accepts any version.
-std::int32_t versionNeededBy(const Request& write) {
-    if (const auto* set = write.as<ops::SetData>()) return set->version;
-    const auto* deletion = write.as<ops::Delete>();
-    return deletion ? deletion->version : -1;
-}
-
-}  // namespace
 
 bool CallCase::claims(const Event& e, const CaseInput& h) {
     if (m_xid != 0 || e.actor != ActorId(m_client) || fields::Call{e}.op() != m_request.op() ||
@@ -271,7 +261,7 @@ bool CallCase::hasWonRace(const Record::Proposed& rival) const {
     if (isCreate(m_request.op()) || (rival.error != ErrorCode::BadVersion && rival.error != ErrorCode::NoNode))
         return false;
     if (m_request.op() != OpCode::SetData && m_request.op() != OpCode::Delete) return rival.call.op() == m_request.op();
-    const std::int32_t own = versionNeededBy(m_request), others = versionNeededBy(rival.call);
+    const std::int32_t own = expectedVersion(m_request), others = expectedVersion(rival.call);
     return own >= 0 ? others < 0 || others == own : rival.call.op() == OpCode::Delete;
 }
 

@@ -111,4 +111,10 @@ Request Request::read(OpCode op, JuteReader& in) {
     });
 }
 
+std::int32_t expectedVersion(const Request& request) {
+    if (const auto* set = request.as<ops::SetData>()) return set->version;
+    const auto* deletion = request.as<ops::Delete>();
+    return deletion ? deletion->version : -1;
+}
+
 }  // namespace zab

@@ -120,4 +120,7 @@ struct AnyRecord::Holding final : Held {
     const R record;
 };
 
+/// The version that a setData or a delete expects; -1 for any, and for other requests.
+std::int32_t expectedVersion(const Request& request);
+
 }  // namespace zab

@@ -428,11 +428,6 @@ QString commandSentence(const Command* command, const MyIds& ids) {
     return command ? std::visit(Sentence{ids}, *command) : QString();
 }
 
-std::int32_t expectedVersion(const Request& request) {
-    if (const auto* set = request.as<ops::SetData>()) return set->version;
-    return request.as<ops::Delete>() ? request.as<ops::Delete>()->version : -1;
-}
-
 QString withoutRecipeId(const std::string& path) {
     static const QRegularExpression id(QStringLiteral("_c_[0-9a-f-]{36}-|\\b[0-9a-f]{32}(?=__)"));
     return QString::fromStdString(path).replace(id, QStringLiteral("…"));

@@ -33,9 +33,6 @@ QString actionWords(const std::shared_ptr<const Command>& command, const std::st
 /// "rule vote-order disabled" for a `without` line; any other line as it is.
 QString lineWords(const std::string& line);
 
-/// The version that a setData or a delete expects; -1 for any, and for other requests.
-std::int32_t expectedVersion(const Request& request);
-
 /// Curator and kazoo begin a znode's name with a random id, which tells a reader nothing. It becomes an ellipsis.
 QString withoutRecipeId(const std::string& path);
 
