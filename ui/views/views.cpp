@@ -9,7 +9,6 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/countdown.h"
-#include "ui/views/kit/fault_mark.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"

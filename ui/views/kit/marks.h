@@ -8,6 +8,8 @@
 namespace zab {
 
 void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme);
+/// A lost packet leaves nothing to draw, so the step of an injected fault gets a label at its client.
+void addFaultMark(StageScene& scene, const ViewInput& in, const Theme& theme);
 /// Draws the sign on an item that differs in the other branch. Lengths are in pixels.
 void drawDifferenceSign(ShapeGroup& thing, QPointF center, double radius, const Theme& theme);
 

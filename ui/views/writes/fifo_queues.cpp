@@ -3,7 +3,6 @@
 
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
-#include "ui/views/kit/lost_messages.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
@@ -28,6 +27,14 @@ QueueRow queueRowOf(const QRectF& area) {
     const double back = area.height() >= 4.5 ? 1.5 : 1.2, pipe = std::min(3.4, area.height() - back - 0.08);
     const double top = (area.height() - pipe - back - 0.08) / 2;
     return {lineOf(inside, top, pipe), lineOf(inside, top + pipe + 0.08, back).adjusted(0, 0, -0.9, 0)};
+}
+
+/// The PacketLost events since the step began.
+std::vector<const Event*> lossesOfStep(const ViewInput& in) {
+    std::vector<const Event*> losses;
+    for (EventId id = std::max(in.oldestEvent(), in.cluster.subject.first); id < in.trace.size(); ++id)
+        if (const Event& e = in.trace.at(id); e.kind == EventKind::PacketLost) losses.push_back(&e);
+    return losses;
 }
 
 /// Why the messages are still there, or gone, in a long and a short wording.
