@@ -12,7 +12,7 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/step_tracker.h"
-#include "engine/teaching/questions/highlights.h"
+#include "engine/teaching/questions/evidence.h"
 
 #include <algorithm>
 #include <exception>

@@ -2,10 +2,12 @@
 #include "engine/teaching/questions/evidence.h"
 
 #include "engine/script/language/condition.h"
+#include "engine/script/player/played_run.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/explain/anomalies.h"
+#include "engine/teaching/questions/options.h"
 
 #include <algorithm>
 
@@ -243,6 +245,21 @@ Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since) {
     EvidenceFinder finder(lab, since);
     for (const Condition& condition : expect.all) std::visit(finder, condition);
     return finder.take();
+}
+
+std::vector<Evidence::Spot> highlightsOfCaption(const PlayedRun& run) {
+    const Trace& trace = run.lab.trace();
+    const Event* last = trace.find(trace.size() - 1);
+    if (!run.player.tells() || !last || last->kind != EventKind::Say) return {};
+    const std::vector<Statement>& all = run.player.script().statements;
+    int captionsLeft = run.player.saysDone();
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const Say* caption = textOf(all[i]);
+        if (!caption || --captionsLeft != 0) continue;
+        const Expect* because = becauseBehind(all, i);
+        if (because && caption->kind == Say::Kind::Sentence) return evidenceFor(*because, run.lab, trace.size()).spots;
+    }
+    return {};
 }
 
 }  // namespace zab

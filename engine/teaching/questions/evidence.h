@@ -12,6 +12,7 @@ namespace zab {
 class Lab;
 class Trace;
 struct Expect;
+struct PlayedRun;
 
 struct Evidence {
     /// A spot is a server or a client. A zxid narrows it to that log entry, and a path to what the actor holds there.
@@ -38,5 +39,8 @@ std::vector<EventId> actionsFrom(EventId first, const Trace& trace);
 /// decisions among the causes if there is room. Of more than eight groups of actions, it keeps the first and the last
 /// seven. At most the newest 100,000 events are read.
 Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since);
+
+/// Returns the spots of the `because` line of the caption at which the run rests. An answer has its Evidence instead.
+std::vector<Evidence::Spot> highlightsOfCaption(const PlayedRun& run);
 
 }  // namespace zab
