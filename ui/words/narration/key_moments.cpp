@@ -2,12 +2,13 @@
 #include "ui/words/narration/key_moments.h"
 
 #include "engine/core/base/event_traits.h"
+#include "engine/core/base/one_of.h"
 #include "engine/real_ensemble/observed/observed_events.h"
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/command.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
-#include "ui/words/text/command_source.h"
 
 #include <algorithm>
 #include <array>
@@ -17,6 +18,22 @@ namespace zab {
 namespace {
 
 using Weight = KeyMoment::Weight;
+
+/// Who is behind a command, which decides how much weight a narration gives it.
+enum class CommandSource : std::uint8_t {
+    Lecturer,  ///< a fault, its repair, the end of a client
+    Caller,    ///< a client makes one call
+    Client,    ///< a client connects, plays a recipe or a load
+};
+
+/// The lecturer, if the trace does not know the command.
+CommandSource sourceOfCommand(const Command* command) {
+    if (!command || isOneOf<CrashClient, CloseClient, FreezeClient, StandAt, DelayClient, RequestFault>(*command))
+        return CommandSource::Lecturer;
+    if (std::holds_alternative<ClientCall>(*command)) return CommandSource::Caller;
+    const bool hasClient = std::visit([](const auto& c) { return requires { c.client; }; }, *command);
+    return hasClient ? CommandSource::Client : CommandSource::Lecturer;
+}
 
 /// Not a request of a recipe's, whose errors are a part of its way, nor one of a load.
 bool isCommandedCall(const Trace& trace, const Event& e) {
