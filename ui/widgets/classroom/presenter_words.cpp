@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/presenter_words.h"
 
+#include "engine/script/language/script.h"
 #include "engine/script/player/caption_numbers.h"
-#include "ui/features/course/lecture_cues.h"
 #include "ui/features/course/poll.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/widgets/shell/shell.h"
@@ -13,6 +13,27 @@ namespace zab {
 namespace {
 
 QString minutesAndSeconds(qint64 seconds) { return QString::asprintf("%lld:%02lld", seconds / 60, seconds % 60); }
+
+/// The lecturer's notes for the current caption, and the caption that comes next, in the current language.
+struct LectureCues {
+    QStringList notes;
+    QString next;
+};
+
+/// O(statements of the script).
+LectureCues lectureCuesAt(const Progress& progress) {
+    LectureCues cues;
+    if (!progress.branch.tells) return cues;
+    int texts = 0;
+    for (const Statement& statement : progress.branch.script->statements) {
+        if (const auto* note = cueOf<LecturerNote>(statement); note && texts == progress.beat)
+            cues.notes << lessonText(note->text);
+        const Say* text = textOf(statement);
+        if (!text) continue;
+        if (++texts == progress.beat + 1) cues.next = lessonText(text->text);
+    }
+    return cues;
+}
 
 }  // namespace
 
