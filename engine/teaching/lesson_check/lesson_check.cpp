@@ -4,10 +4,11 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/base/spelling.h"
 #include "engine/script/language/lexer.h"
+#include "engine/script/language/shown_details.h"
 #include "engine/script/player/played_branches.h"
+#include "engine/simulator/lab/detail.h"
 #include "engine/teaching/lesson_check/challenge_check.h"
 #include "engine/teaching/lesson_check/claim_judge.h"
-#include "engine/teaching/lesson_check/hidden_details.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/trial.h"
 
@@ -20,6 +21,37 @@ namespace {
 /// ZabLab wrote it. Its captions and `try` lines were written for the lesson, which it may have left at any point, and
 /// its commands have fixed times instead of goals. So only its expectations and answers are checked.
 bool isRecording(const Script& script) { return script.version > 0; }
+
+/// SNAPSHOT does not have the name SNAP.
+bool hasName(std::string_view text, std::string_view name) {
+    const auto isCapital = [text](std::size_t at) { return at < text.size() && text[at] >= 'A' && text[at] <= 'Z'; };
+    for (std::size_t at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1))
+        if ((at == 0 || !isCapital(at - 1)) && !isCapital(at + name.size())) return true;
+    return false;
+}
+
+struct HiddenDetail {
+    std::string words;
+    Detail detail = Detail::Zxids;
+};
+
+/// Finds words that speak of a detail which the picture leaves out. It knows zxids, epochs, and the capitalized names
+/// of states and packets, which are the same in both languages.
+std::optional<HiddenDetail> hiddenDetailIn(std::string_view text, const ShownDetails& shown) {
+    for (const Claim& claim : claimsIn(std::string(text), {})) {
+        const Mention& named = claim.named;
+        if (named.kind == Mention::Kind::Zxid && !shown.has(Detail::Zxids)) return {{named.name(), Detail::Zxids}};
+        if (named.kind == Mention::Kind::Epoch && !shown.has(Detail::Epochs)) return {{named.name(), Detail::Epochs}};
+    }
+    constexpr std::pair<std::string_view, Detail> kNames[] = {
+        {"LOOKING", Detail::States},   {"FOLLOWING", Detail::States}, {"LEADING", Detail::States},
+        {"PROPOSAL", Detail::Packets}, {"COMMIT", Detail::Packets},   {"DIFF", Detail::Sync},
+        {"TRUNC", Detail::Sync},       {"SNAP", Detail::Sync},        {"NEWLEADER", Detail::Sync},
+    };
+    for (const auto& [name, detail] : kNames)
+        if (!shown.has(detail) && hasName(text, name)) return {{std::string(name), detail}};
+    return std::nullopt;
+}
 
 /// What a person gets to see of a statement.
 std::vector<std::string> shownTextsOf(const Statement& statement) {
