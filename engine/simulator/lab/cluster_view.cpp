@@ -5,7 +5,6 @@
 #include "engine/simulator/check/safety.h"
 #include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/log_view.h"
-#include "engine/simulator/lab/past_view.h"
 #include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/facts/reach.h"
 #include "engine/simulator/world/world.h"

@@ -2,6 +2,8 @@
 #include "engine/simulator/lab/log_view.h"
 
 #include "engine/simulator/check/safety.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/trace/trace.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/server/payloads.h"
 
@@ -11,6 +13,39 @@ namespace zab {
 namespace {
 
 constexpr std::size_t kLogCells = 12;
+
+/// Whether the log has transactions older than `zxid`, but not `zxid` itself. O(files * log records).
+bool passesOver(const TxnLog& log, Zxid zxid) {
+    bool older = false;
+    for (const LogFile& file : log.files())
+        for (std::size_t low = 0, high = file.readable(); low < high;) {
+            const std::size_t middle = (low + high) / 2;
+            const Zxid there = file.records[middle]->zxid;
+            if (there == zxid) return false;
+            older = older || there < zxid;
+            if (there < zxid) low = middle + 1;
+            else high = middle;
+        }
+    return older;
+}
+
+/// Where the history of the first leader after that epoch ended; nothing if there has been none.
+std::optional<Zxid> historyAfter(Epoch epoch, const Trace& trace) {
+    std::optional<Zxid> end;
+    const Event* e = trace.lastMoment(EventKind::LeaderEstablished, trace.size());
+    for (; e && fields::Established{*e}.epoch() > epoch; e = trace.lastMoment(EventKind::LeaderEstablished, e->id))
+        end = fields::Established{*e}.lastZxid();
+    return end;
+}
+
+bool isVoidBySnap(Zxid zxid, const ServerView& server, const World& world, const Trace& trace) {
+    const bool snapped = server.sync == SyncMode::Snap && zxid.epoch() < server.acceptedEpoch;
+    if (!snapped && server.diskSnapshot.epoch() <= zxid.epoch()) return false;
+    if (const auto end = historyAfter(zxid.epoch(), trace); end && end->epoch() <= zxid.epoch()) return *end < zxid;
+    if (!snapped) return false;
+    // No leader of this run has ended that epoch: the log of the sender tells, if it reaches back so far.
+    return passesOver(world.host(server.leader).server.replica().disk().log, zxid);
+}
 
 LogCell logCellOf(const Txn& txn, LogLook look, const SafetyChecker& checker) {
     LogCell cell{.zxid = txn.zxid, .look = look, .committed = checker.wasCommitted(txn.zxid, txn.digest)};
@@ -115,20 +150,6 @@ void clearOpenProposalsOf(const ServerView& leader, ClusterView& view) {
 
 }  // namespace
 
-bool passesOver(const TxnLog& log, Zxid zxid) {
-    bool older = false;
-    for (const LogFile& file : log.files())
-        for (std::size_t low = 0, high = file.readable(); low < high;) {
-            const std::size_t middle = (low + high) / 2;
-            const Zxid there = file.records[middle]->zxid;
-            if (there == zxid) return false;
-            older = older || there < zxid;
-            if (there < zxid) low = middle + 1;
-            else high = middle;
-        }
-    return older;
-}
-
 void showLogs(ClusterView& view, const World& world, const SafetyChecker& checker) {
     view.committed = checker.lastCommitted();
     for (ServerView& server : view.servers) showLog(server, world.host(server.id).server.replica(), checker);
@@ -138,6 +159,11 @@ void showLogs(ClusterView& view, const World& world, const SafetyChecker& checke
         if (server.id == view.leader) clearOpenProposalsOf(server, view);
     }
     for (ServerView& server : view.servers) showRecovery(server, view, world, checker);
+}
+
+void showPast(ClusterView& view, const World& world, const Trace& trace) {
+    for (ServerView& server : view.servers)
+        for (LogCell& cell : server.log) cell.voided = isVoidBySnap(cell.zxid, server, world, trace);
 }
 
 }  // namespace zab

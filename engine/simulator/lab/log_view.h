@@ -7,13 +7,13 @@
 namespace zab {
 
 class SafetyChecker;
-class TxnLog;
+class Trace;
 class World;
 
 /// Fills in the logs, the recoveries and the commit point of a view that has its servers and packets.
 void showLogs(ClusterView& view, const World& world, const SafetyChecker& checker);
 
-/// Whether the log has transactions older than `zxid`, but not `zxid` itself. O(files * log records).
-bool passesOver(const TxnLog& log, Zxid zxid);
+/// Fills in LogCell::voided, which only the trace knows, of a view that has its logs.
+void showPast(ClusterView& view, const World& world, const Trace& trace);
 
 }  // namespace zab
