@@ -4,11 +4,13 @@
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/export_process.h"
-#include "ui/widgets/files/finder_files.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/shell/features.h"
 
+#include <QApplication>
 #include <QFileInfo>
+#include <QFileOpenEvent>
+#include <QTimer>
 
 namespace zab {
 namespace {
@@ -29,6 +31,30 @@ void addQuit(Shell& shell) {
         [&shell] { shell.window.close(); });
     quit->setMenuRole(QAction::QuitRole);
 }
+
+/// Opens the files that macOS hands over after a double-click in Finder. They come as events, not as arguments.
+class FinderFiles : public QObject {
+public:
+    explicit FinderFiles(Shell& shell) : QObject(&shell), m_shell(shell) { qApp->installEventFilter(this); }
+
+protected:
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+        if (event->type() != QEvent::FileOpen) return false;
+        const QString path = static_cast<QFileOpenEvent*>(event)->file();
+        if (!path.isEmpty()) openWhenFree(path);
+        return true;
+    }
+
+private:
+    /// Waits while a modal dialog is open, because that dialog is about the current document.
+    void openWhenFree(const QString& path) {
+        constexpr int kRetryMs = 200;
+        if (QApplication::activeModalWidget()) QTimer::singleShot(kRetryMs, this, [this, path] { openWhenFree(path); });
+        else m_shell.documents.open(path);
+    }
+
+    Shell& m_shell;
+};
 
 }  // namespace
 
