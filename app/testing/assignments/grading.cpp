@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/testing/assignments/grading.h"
 
-#include "app/testing/assignments/java_build.h"
 #include "app/testing/sweep/diagnosis.h"
+#include "engine/core/platform/child_process.h"
+#include "engine/core/platform/signals.h"
 
+#include <QCoreApplication>
 #include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QProcess>
 #include <QStandardPaths>
 
@@ -54,6 +59,36 @@ void noteMissingVerdicts(SweepResult& sweep) {
         if (sweep.problem.isEmpty())
             sweep.problem = AssignmentGrader::tr("The grader gave no verdict, so the solution was not graded.");
     }
+}
+
+/// `command` is valid only if both `failure` and `problem` are empty.
+struct JavaBuild {
+    QString command{};  ///< starts one contender; a JSON array
+    QString failure{};  ///< the compiler's first error, as one sentence
+    QString output{};   ///< all that the compiler says about the failure
+    QString problem{};  ///< why it could not be compiled, which is not the student's fault
+};
+
+/// Compiles a Java solution, once for all of its runs. Python does the work, in zab_java_build.py.
+/// `scratch` has the shared code, and `file` is that of a Submission. Ctrl+C ends it, together with the compiler.
+JavaBuild buildJava(const QString& python, const QString& scratch, const QString& file,
+                    const QProcessEnvironment& environment) {
+    constexpr int kSignalLookMs = 100;
+    platform::ProcessTree tree;
+    QProcess& process = tree.process();
+    process.setProcessEnvironment(environment);
+    process.setStandardInputFile(QProcess::nullDevice());
+    tree.start(python, {QDir(scratch).filePath(QStringLiteral("zab_java_build.py")), file});
+    while (process.state() != QProcess::NotRunning && !platform::isInterrupted())
+        process.waitForFinished(kSignalLookMs);
+    const QJsonObject reply = QJsonDocument::fromJson(process.readAllStandardOutput()).object();
+    if (reply.isEmpty()) {
+        const QString error = lastWordsOf(QString::fromUtf8(process.readAllStandardError()));
+        return {.problem = QCoreApplication::translate("Assignment", "The grader stopped with: %1")
+                               .arg(error.isEmpty() ? process.errorString() : error)};
+    }
+    return {QString::fromUtf8(QJsonDocument(reply[u"command"].toArray()).toJson(QJsonDocument::Compact)),
+            reply[u"failure"].toString(), reply[u"output"].toString(), reply[u"problem"].toString()};
 }
 
 /// A compile error is reported as a failure of the basic test.
