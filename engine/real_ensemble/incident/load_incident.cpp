@@ -2,7 +2,7 @@
 // Reads the input and hands it to the reconstruction.
 #include "engine/real_ensemble/incident/load_incident.h"
 
-#include "engine/real_ensemble/incident/reconstruct.h"
+#include "engine/real_ensemble/incident/steps.h"
 #include "engine/real_ensemble/incident/stored_directories.h"
 
 namespace zab::real {

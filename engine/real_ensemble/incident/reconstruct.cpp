@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Puts the logs on one clock, lists the servers, copies what needs no reasoning, and runs the steps.
-#include "engine/real_ensemble/incident/reconstruct.h"
-
 #include "engine/real_ensemble/incident/steps.h"
 
 #include <map>

@@ -60,6 +60,9 @@ inline Role roleOf(ServerState state) {
     return Role::Unknown;
 }
 
+/// From the facts of the logs to what happened. It runs the steps above.
+Incident reconstruct(LogFacts facts);
+
 /// How long a leader and a learner wait for each other; 0 = unknown.
 inline std::int64_t syncLimitMs(const Incident& incident) { return incident.tickTimeMs * incident.syncLimit; }
 
