@@ -38,10 +38,6 @@ bool Consumer::awaits(std::int32_t xid) const {
     return std::any_of(m_lookups.begin(), m_lookups.end(), [xid](const Lookup& l) { return !l.calling && l.xid == xid && xid != 0; });
 }
 
-bool Consumer::waitsFor(Registry r) const {
-    return std::any_of(m_lookups.begin(), m_lookups.end(), [r](const Lookup& l) { return !l.calling && l.registry == r; });
-}
-
 void Consumer::lookup(SimTime now, const std::string& path, const LookupConfig& config, const std::vector<Registry>& registries, Effects& out) {
     for (const Registry r : registries) {
         Lookup l;

@@ -73,7 +73,6 @@ public:
 
     std::string appOf(std::int64_t lookup) const;   ///< what Eureka calls the service
     const std::vector<LookupTraffic>& traffic() const { return m_traffic; }
-    bool waitsFor(Registry r) const;   ///< a lookup has not been answered yet
 
 private:
     struct Lookup {
