@@ -30,6 +30,13 @@ std::string nearestRule(std::string_view name) {
     return bestCommon >= 3 ? best : std::string();
 }
 
+auto takeParsedWord(LineReader& line, auto parse, const Phrase& what) {
+    const auto value = line.peek().kind == Token::Kind::Word ? parse(line.peek().text) : std::nullopt;
+    if (!value) line.failExpected(what);
+    line.take();
+    return *value;
+}
+
 }  // namespace
 
 bool LineReader::isWord(std::string_view word, std::size_t ahead) const {
@@ -102,12 +109,7 @@ std::int64_t LineReader::number(const Phrase& what, std::int64_t min, std::int64
     return v;
 }
 
-std::uint64_t LineReader::seed() {
-    const auto v = peek().kind == Token::Kind::Word ? parseSeed(peek().text) : std::nullopt;
-    if (!v) failExpected(say::aSeed);
-    ++m_at;
-    return *v;
-}
+std::uint64_t LineReader::seed() { return takeParsedWord(*this, parseSeed, say::aSeed); }
 
 /// A number and its unit, which many people write apart: "2 s", "5 %".
 template <class Read>
@@ -154,19 +156,9 @@ std::uint32_t LineReader::mark() {
     return v;
 }
 
-Zxid LineReader::zxid() {
-    const auto v = peek().kind == Token::Kind::Word ? parseZxid(peek().text) : std::nullopt;
-    if (!v) failExpected(say::aZxid);
-    ++m_at;
-    return *v;
-}
+Zxid LineReader::zxid() { return takeParsedWord(*this, parseZxid, say::aZxid); }
 
-double LineReader::factor() {
-    const auto v = peek().kind == Token::Kind::Word ? parseFactor(peek().text) : std::nullopt;
-    if (!v) failExpected(say::aFactor);
-    ++m_at;
-    return *v;
-}
+double LineReader::factor() { return takeParsedWord(*this, parseFactor, say::aFactor); }
 
 bool LineReader::yesNo() {
     if (acceptWord("yes") || acceptWord("true")) return true;
