@@ -6,10 +6,6 @@
 namespace zab {
 namespace {
 
-struct GradeText {
-    Q_DECLARE_TR_FUNCTIONS(Assignment)
-};
-
 /// Even in quotes, a spreadsheet drops leading zeros, shows twelve digits as 2.02E+11, and takes 3-12 for a date.
 bool wouldChangeAsNumber(const QString& cell) {
     static const QRegularExpression number(QStringLiteral(R"(\A(0\d+|\d{12,}|\d+([-./:eE]\d+)+)\z)"));
@@ -35,11 +31,11 @@ QString guardedForSpreadsheet(const QString& cell) {
 
 QString verdictWord(Grade::Status verdict) {
     switch (verdict) {
-        case Grade::Status::Passed: return GradeText::tr("passed");
-        case Grade::Status::Sampled: return GradeText::tr("incomplete");
-        case Grade::Status::Failed: return GradeText::tr("failed");
-        case Grade::Status::Missing: return GradeText::tr("no solution file");
-        case Grade::Status::NotGraded: return GradeText::tr("not graded");
+        case Grade::Status::Passed: return Assignment::tr("passed");
+        case Grade::Status::Sampled: return Assignment::tr("incomplete");
+        case Grade::Status::Failed: return Assignment::tr("failed");
+        case Grade::Status::Missing: return Assignment::tr("no solution file");
+        case Grade::Status::NotGraded: return Assignment::tr("not graded");
     }
     return {};
 }
@@ -50,9 +46,9 @@ QByteArray gradeTable(const std::vector<Grade>& grades, QString (*printable)(con
         return texts.join(u'\n');
     };
     QByteArray table = "\xEF\xBB\xBF";
-    table += csvRow({GradeText::tr("Student"), GradeText::tr("Result"), GradeText::tr("Runs passed"),
-                     GradeText::tr("Runs"), GradeText::tr("Not tried"), GradeText::tr("Causes"),
-                     GradeText::tr("Records"), GradeText::tr("File"), GradeText::tr("Other files")});
+    table += csvRow({Assignment::tr("Student"), Assignment::tr("Result"), Assignment::tr("Runs passed"),
+                     Assignment::tr("Runs"), Assignment::tr("Not tried"), Assignment::tr("Causes"),
+                     Assignment::tr("Records"), Assignment::tr("File"), Assignment::tr("Other files")});
     for (const Grade& grade : grades) {
         QStringList causes, records;
         if (!grade.sweep.problem.isEmpty()) causes << grade.sweep.problem;

@@ -4,17 +4,12 @@
 #include "app/testing/sweep/fault_plan.h"
 #include "app/testing/sweep/obstacle.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
 
 namespace zab {
 namespace {
-
-struct SweepText {
-    Q_DECLARE_TR_FUNCTIONS(Sweep)
-};
 
 QString ordinalText(std::int64_t n) {
     static constexpr const char* kWords[] = {QT_TRANSLATE_NOOP("Sweep", "first"), QT_TRANSLATE_NOOP("Sweep", "second"),

@@ -2,7 +2,7 @@
 // The bugs that the trace of a run shows by itself, even if the program checks nothing.
 #pragma once
 
-#include <QString>
+#include <QCoreApplication>
 
 #include <optional>
 #include <string>
@@ -12,6 +12,10 @@
 namespace zab {
 
 struct TrialResult;
+
+struct SweepText {
+    Q_DECLARE_TR_FUNCTIONS(Sweep)
+};
 
 /// Runs that one fix would probably cure have equal causes. A cause is never displayed.
 struct BugCause {

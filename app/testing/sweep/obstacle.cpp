@@ -4,27 +4,21 @@
 #include "app/testing/sweep/run_findings.h"
 #include "app/testing/sweep/trial.h"
 
-#include <QCoreApplication>
-
 namespace zab {
 namespace {
 
-struct ObstacleText {
-    Q_DECLARE_TR_FUNCTIONS(Sweep)
-};
-
 Obstacle obstacleFrom(Obstacle::Kind kind, const TraceFinding& finding) {
-    QString text = ObstacleText::tr("%1. %2", "a finding and what to do").arg(finding.clause, finding.advice);
+    QString text = SweepText::tr("%1. %2", "a finding and what to do").arg(finding.clause, finding.advice);
     text.front() = text.front().toUpper();
     return {kind, text};
 }
 
 QString adviceOnConnecting(int clientPort) {
     if (clientPort == 0)
-        return ObstacleText::tr(
+        return SweepText::tr(
             "Nothing has connected. If the program has a fixed address such as 127.0.0.1:2181, "
             "add --client-port 2181. Otherwise, make it connect to the servers in ZK_HOSTS.");
-    return ObstacleText::tr("Nothing has connected. Check that the program's connect string is 127.0.0.1:%1.")
+    return SweepText::tr("Nothing has connected. Check that the program's connect string is 127.0.0.1:%1.")
         .arg(clientPort);
 }
 
@@ -44,14 +38,14 @@ std::optional<Obstacle> obstacleOf(const TrialResult& run, const SweepOptions& o
         return obstacleFrom(Kind::MissingZnode, *missing);
     if (run.hasExited) return std::nullopt;
     if (log.calls().empty())
-        return Obstacle{Kind::NoRequest, ObstacleText::tr("The program has connected, but has sent no request.")};
+        return Obstacle{Kind::NoRequest, SweepText::tr("The program has connected, but has sent no request.")};
     if (options.isService) return std::nullopt;
     return Obstacle{
         Kind::NoExit,
-        isIdle ? ObstacleText::tr(
-                     "The program is idle, and has not exited. If it is meant to keep running, add --service.")
-               : ObstacleText::tr("The program keeps sending requests, and has not exited. If it is meant to keep "
-                                  "running, add --service.")};
+        isIdle
+            ? SweepText::tr("The program is idle, and has not exited. If it is meant to keep running, add --service.")
+            : SweepText::tr("The program keeps sending requests, and has not exited. If it is meant to keep "
+                            "running, add --service.")};
 }
 
 }  // namespace zab

@@ -3,16 +3,10 @@
 
 #include "app/testing/sweep/fault_plan.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 namespace zab {
 namespace {
-
-struct QueueFindingText {
-    Q_DECLARE_TR_FUNCTIONS(Sweep)
-};
 
 /// Only this many contenders are examined, because each takes time linear in the number of calls.
 constexpr int kMostContenderLooks = 200;
@@ -122,11 +116,11 @@ std::optional<TraceFinding> findJumpedQueue(const RunLog& log, const RunLog& bas
         if (!gap || !overtakes(own, *gap, log) || !longestOrderlyStay(parentPath(own.path), baseline)) continue;
         return TraceFinding{
             TraceFinding::Kind::OutOfTurn,
-            QueueFindingText::tr(
+            SweepText::tr(
                 "a client skips its turn: it finds no %1, stops waiting, and deletes %2 while an earlier znode is still in the queue")
                 .arg(shownZnode(*gap), shownZnode(own.path)),
             "gap " + sortOfPath(*gap),
-            QueueFindingText::tr(
+            SweepText::tr(
                 "It may have acted as the holder of the lock. Read the queue again after an error and whenever a predecessor is missing.")};
     }
     return std::nullopt;
@@ -154,13 +148,12 @@ std::optional<TraceFinding> findAbandonedTurn(const RunLog& log, const RunLog& b
         if (waiters == 0) continue;
         return TraceFinding{
             TraceFinding::Kind::Orphan,
-            QueueFindingText::tr(
+            SweepText::tr(
                 "a client abandons %1 after an error, and that znode blocks the queue for %2 s (waiting clients: %3)")
                 .arg(shownZnode(own.path), QString::number((leaving - firstSince).us / sec(1).us),
                      QString::number(waiters)),
             "abandoned " + sortOfPath(own.path),
-            QueueFindingText::tr(
-                "Retry the request. A client that gives up must delete its znode or close its session.")};
+            SweepText::tr("Retry the request. A client that gives up must delete its znode or close its session.")};
     }
     return std::nullopt;
 }

@@ -3,7 +3,6 @@
 
 #include "app/testing/sweep/fault_plan.h"
 
-#include <QCoreApplication>
 #include <QStringList>
 
 #include <algorithm>
@@ -11,10 +10,6 @@
 
 namespace zab {
 namespace {
-
-struct RunFindingText {
-    Q_DECLARE_TR_FUNCTIONS(Sweep)
-};
 
 /// Only this many wake-ups are examined, because each takes time linear in the number of calls.
 constexpr int kMostWakeUpLooks = 200;
@@ -64,7 +59,7 @@ bool wakesForNothing(const WakeUp& wakeUp, const RunLog& log) {
 
 }  // namespace
 
-QString adviceOnOneShotWatches() { return RunFindingText::tr("A watch fires only once. Set it again with each read."); }
+QString adviceOnOneShotWatches() { return SweepText::tr("A watch fires only once. Set it again with each read."); }
 
 std::optional<TraceFinding> findBusyLoop(const RunLog& log) {
     const std::optional<std::size_t> repeated = log.busyCall();
@@ -72,10 +67,10 @@ std::optional<TraceFinding> findBusyLoop(const RunLog& log) {
     const ProgramCall& call = log.calls()[*repeated];
     return TraceFinding{
         TraceFinding::Kind::BusyLoop,
-        RunFindingText::tr("the program repeats %1 of %2 in a busy loop, at least %3 times while nothing changes")
+        SweepText::tr("the program repeats %1 of %2 in a busy loop, at least %3 times while nothing changes")
             .arg(shownOp(call.op), shownZnode(call.path), QString::number(RunLog::kBusyRepeats)),
         shownOp(call.op) + sortOfPath(call.path),
-        RunFindingText::tr("Look for a missing return or break, or wait for a watch instead of asking again.")};
+        SweepText::tr("Look for a missing return or break, or wait for a watch instead of asking again.")};
 }
 
 std::optional<TraceFinding> findMissingZnode(const RunLog& log, bool countsReads) {
@@ -90,10 +85,10 @@ std::optional<TraceFinding> findMissingZnode(const RunLog& log, bool countsReads
         if (handled.contains(needed) || log.holdings().tree.find(needed) || withoutRandomParts(needed) != needed)
             continue;
         return TraceFinding{TraceFinding::Kind::MissingZnode,
-                            RunFindingText::tr("the program's %1 of %2 fails, because %3 does not exist")
+                            SweepText::tr("the program's %1 of %2 fails, because %3 does not exist")
                                 .arg(shownOp(call.op), shownZnode(call.path), shownZnode(needed)),
                             sortOfPath(needed),
-                            RunFindingText::tr("If it expects that znode, write %1 in a file, and add --setup FILE.")
+                            SweepText::tr("If it expects that znode, write %1 in a file, and add --setup FILE.")
                                 .arg(commandsThatCreate(needed, log.holdings().tree))};
     }
     return std::nullopt;
@@ -107,9 +102,8 @@ std::optional<TraceFinding> findOnlyFailedCreates(const RunLog& log) {
         if (!first) first = &call;
     }
     if (!first) return std::nullopt;
-    return TraceFinding{
-        TraceFinding::Kind::NoCreate,
-        RunFindingText::tr("every create fails, starting with that of %1").arg(shownZnode(first->path))};
+    return TraceFinding{TraceFinding::Kind::NoCreate,
+                        SweepText::tr("every create fails, starting with that of %1").arg(shownZnode(first->path))};
 }
 
 std::optional<TraceFinding> findMissedChange(const RunLog& log) {
@@ -137,11 +131,10 @@ std::optional<TraceFinding> findMissedChange(const RunLog& log) {
         if (std::ranges::any_of(later, setsItAgain) || std::ranges::none_of(later, changesIt) ||
             std::ranges::any_of(log.ephemerals(), takesPart))
             continue;
-        return TraceFinding{
-            TraceFinding::Kind::LostWatch,
-            RunFindingText::tr("its watch on %1 fires and is not set again, so it misses the next change")
-                .arg(shownZnode(wakeUp->path)),
-            sortOfPath(wakeUp->path), adviceOnOneShotWatches()};
+        return TraceFinding{TraceFinding::Kind::LostWatch,
+                            SweepText::tr("its watch on %1 fires and is not set again, so it misses the next change")
+                                .arg(shownZnode(wakeUp->path)),
+                            sortOfPath(wakeUp->path), adviceOnOneShotWatches()};
     }
     return std::nullopt;
 }
@@ -160,11 +153,10 @@ std::optional<TraceFinding> findHerd(const RunLog& log) {
         const std::string& path = woken.front()->path;
         return TraceFinding{
             TraceFinding::Kind::Herd,
-            RunFindingText::tr("one change of %1 wakes a herd of %2 clients, and only one can win")
+            SweepText::tr("one change of %1 wakes a herd of %2 clients, and only one can win")
                 .arg(shownZnode(path), QString::number(woken.size())),
             sortOfPath(path),
-            RunFindingText::tr(
-                "Give each contender a sequential znode, and let it watch only the one before its own.")};
+            SweepText::tr("Give each contender a sequential znode, and let it watch only the one before its own.")};
     }
     return std::nullopt;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/testing/sweep/setup_file.h"
 
+#include "app/testing/sweep/findings.h"
 #include "app/testing/sweep/own_client.h"
 #include "engine/core/base/split.h"
 #include "engine/script/zkcli/exchange.h"
@@ -10,22 +11,16 @@
 #include "ui/features/files/lab_file.h"
 #include "ui/words/text/engine_text.h"
 
-#include <QCoreApplication>
-
 namespace zab {
 namespace {
-
-struct SetupText {
-    Q_DECLARE_TR_FUNCTIONS(Sweep)
-};
 
 /// Empty if the line is a command that a setup may have.
 QString mistakeInSetupLine(const std::string& line, const std::optional<zkcli::Invocation>& call) {
     using Kind = zkcli::Invocation::Kind;
     if (!call)
-        return SetupText::tr("'%1' is not a zkCli command, such as 'create /servers'.")
+        return SweepText::tr("'%1' is not a zkCli command, such as 'create /servers'.")
             .arg(QString::fromStdString(line).trimmed().left(40));
-    if (call->kind == Kind::Redo) return SetupText::tr("Write out the command instead of using 'redo'.");
+    if (call->kind == Kind::Redo) return SweepText::tr("Write out the command instead of using 'redo'.");
     const bool isRefused = call->kind == Kind::Invalid || call->kind == Kind::Remark;
     return isRefused && !call->remarks.empty() ? engineSentence(call->remarks.back()).simplified() : QString();
 }
@@ -55,7 +50,7 @@ std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem) {
         if (call && prepares) commands.push_back({place, *call});
     }
     if (commands.empty() && problem.isEmpty())
-        problem = SetupText::tr("'%1' has no zkCli command that changes a znode, such as 'create /servers'.").arg(path);
+        problem = SweepText::tr("'%1' has no zkCli command that changes a znode, such as 'create /servers'.").arg(path);
     return commands;
 }
 
@@ -69,7 +64,7 @@ QString runSetup(const std::vector<SetupCommand>& commands, Serving& serving) {
             if (reply.error == ErrorCode::Ok || printed.empty()) continue;
             QString why = engineSentence(printed.back().text).simplified();
             if (isCreate(request.op()) && reply.error == ErrorCode::NoNode)
-                why = SetupText::tr("Create the parent %1 first.")
+                why = SweepText::tr("Create the parent %1 first.")
                           .arg(QString::fromStdString(std::string(parentPath(request.path()))));
             return command.place + QLatin1String(": ") + why;
         }
