@@ -71,8 +71,7 @@ private:
     }
     void language() {
         m_options.language = repeated(m_reader.value());
-        if (!Language::exists(m_options.language))
-            m_reader.fail(tr("--lang takes en or zh_CN, not '%1'.").arg(m_options.language.left(40)));
+        checkLanguage(m_options.language, m_reader);
     }
 
     WordReader m_reader;

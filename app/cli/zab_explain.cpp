@@ -69,9 +69,7 @@ ExplainWords parseExplainWords(const QStringList& words, QString& problem) {
     readWords(explainSyntax(), reader, read);
     if (read.file.isEmpty())
         reader.fail(QCoreApplication::translate("zab", "No file given. Usage: zab explain FILE [SUBJECT]"));
-    if (!read.language.isEmpty() && !Language::exists(read.language))
-        reader.fail(
-            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.language.isEmpty()) checkLanguage(read.language, reader);
     return read;
 }
 

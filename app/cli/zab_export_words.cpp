@@ -4,7 +4,6 @@
 #include "app/cli/zab_export.h"
 #include "ui/bridge/share_code.h"
 #include "ui/views/views.h"
-#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -163,9 +162,7 @@ ExportWords parseExportWords(const QStringList& words, QString& problem) {
     if (read.at.size() > 1 && (!read.isPicture() || read.timeline))
         reader.fail(QCoreApplication::translate(
             "zab", "Multiple --at options work only for a storyboard. For a range, use --at FROM..TO."));
-    if (!read.language.isEmpty() && !Language::exists(read.language))
-        reader.fail(
-            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.language.isEmpty()) checkLanguage(read.language, reader);
     return read;
 }
 

@@ -145,9 +145,7 @@ IncidentWords parseIncidentWords(const QStringList& words, QString& problem) {
         reader.fail(QCoreApplication::translate("zab", "No logs given. Usage: zab incident PATH..."));
     if (read.paths.isEmpty()) read.paths << QStringLiteral("-");
     read.paths = platform::expandWildcards(read.paths);
-    if (!read.language.isEmpty() && !Language::exists(read.language))
-        reader.fail(
-            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.language.isEmpty()) checkLanguage(read.language, reader);
     checkIncidentOutputs(read, reader);
     return read;
 }

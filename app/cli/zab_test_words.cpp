@@ -5,7 +5,6 @@
 #include "app/cli/zab_test.h"
 #include "engine/script/language/words.h"
 #include "ui/words/text/engine_text.h"
-#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -73,10 +72,7 @@ private:
         for (SetupCommand& command : readSetupFile(path, m_problem))
             m_options.sweep.setup.push_back(std::move(command));
     }
-    void language() {
-        if (const QString name = repeatedValue(); !Language::exists(name))
-            m_reader.fail(tr("--lang takes en or zh_CN, not '%1'.").arg(name.left(40)));
-    }
+    void language() { checkLanguage(repeatedValue(), m_reader); }
     void budget(const QString& text) {
         if (const qint64 runs = text.toLongLong(); runs > 0) {
             m_options.sweep.mostRuns = runs;

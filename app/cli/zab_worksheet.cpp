@@ -93,9 +93,7 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
     if (!isWorksheetName(read.out))
         reader.fail(QCoreApplication::translate("zab", "--out takes a file name ending in .pdf or .html."));
     reader.refuseOverwriting(read.out, read.file);
-    if (!read.language.isEmpty() && !Language::exists(read.language))
-        reader.fail(
-            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.language.isEmpty()) checkLanguage(read.language, reader);
     return read;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/common/zab_syntax.h"
 
+#include "ui/words/text/language.h"
+
 #include <QCoreApplication>
 
 namespace zab {
@@ -21,6 +23,11 @@ void takeOnlyFile(QString& file, WordReader& reader) {
                         .arg(reader.word()));
     }
     file = reader.word();
+}
+
+void checkLanguage(const QString& name, WordReader& reader) {
+    if (!Language::exists(name))
+        reader.fail(QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(name.left(40)));
 }
 
 QString usageHelp(const char* usage) { return indentedLines(QLatin1String(usage), kUsageColumn); }

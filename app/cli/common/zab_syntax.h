@@ -45,6 +45,8 @@ void readWords(const Syntax<Target>& syntax, WordReader& reader, Target& target)
 
 /// The operand of a command that plays one file.
 void takeOnlyFile(QString& file, WordReader& reader);
+/// Fails unless `name` is a value that --lang takes.
+void checkLanguage(const QString& name, WordReader& reader);
 
 /// The parts of helpOf(). Each is indented and ends with a newline.
 QString usageHelp(const char* usage);
