@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_bench_words.h"
-
+// zab bench: its options and its output. The measurements are in app/bench.
 #include "app/bench/zab_bench.h"
 #include "app/cli/common/zab_syntax.h"
+#include "app/cli/zab_commands.h"
 #include "app/desktop/bench_figures.h"
 #include "app/desktop/build_notice.h"
 #include "app/testing/sweep/sweep_bench.h"

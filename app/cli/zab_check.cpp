@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_check.h"
-
+// zab check plays lessons unattended and reports every problem in them.
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_syntax.h"
-#include "app/cli/zab_check_codes.h"
+#include "app/cli/zab_commands.h"
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/console.h"
 #include "engine/teaching/lesson_check/lesson_check.h"

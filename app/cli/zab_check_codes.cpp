@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_check_codes.h"
-
+// zab check --codes: the share codes that a class has handed in for challenges.
 #include "app/cli/code_list.h"
 #include "app/cli/common/zab_files.h"
+#include "app/cli/zab_commands.h"
 #include "app/testing/assignments/grade_table.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/challenge.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_explain.h"
-
+// zab explain: the answers of the details drawer, as text or as JSON.
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_opened_run.h"
 #include "app/cli/common/zab_syntax.h"
+#include "app/cli/zab_commands.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/words.h"
 #include "engine/simulator/lab/lab.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_incident.h"
-
+// zab incident: what happened in a real ensemble, from its logs and data directories.
 #include "app/cli/common/zab_syntax.h"
+#include "app/cli/zab_commands.h"
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/signals.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_worksheet.h"
-
+// zab worksheet turns a lesson or a saved run into a worksheet or its answer key.
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_syntax.h"
+#include "app/cli/zab_commands.h"
 #include "engine/core/platform/console.h"
 #include "ui/drawing/theme/fonts.h"
 #include "ui/features/course/skills.h"
