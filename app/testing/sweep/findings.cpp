@@ -3,9 +3,8 @@
 
 #include "app/testing/sweep/diagnosis.h"
 #include "app/testing/sweep/fault_plan.h"
-#include "app/testing/sweep/holding_findings.h"
+#include "app/testing/sweep/hit_run.h"
 #include "app/testing/sweep/queue_findings.h"
-#include "app/testing/sweep/request_findings.h"
 #include "app/testing/sweep/run_findings.h"
 
 #include <QCoreApplication>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Pairs a run that a fault has hit with the run without faults, and answers the queries that the bug finders share.
+// Pairs a run that a fault has hit with the run without faults. Declares the bug finders and their shared queries.
 #pragma once
 
 #include "app/testing/sweep/trial.h"
@@ -53,5 +53,20 @@ public:
 
 bool deletesUnder(std::string_view parent, const RunLog& log);
 bool isLike(const ProgramCall& call, OpCode op, const std::string& pattern);
+
+// What the program did about the interrupted request.
+std::optional<TraceFinding> findOrphan(const HitRun& r);
+std::optional<TraceFinding> findUnreleasedZnode(const HitRun& r);
+std::optional<TraceFinding> findIgnoredError(const HitRun& r);
+/// Finds a wrong or missing retry in a run that has failed.
+std::optional<TraceFinding> findMishandledRequest(const HitRun& r);
+
+// What the program has lost, and has not got back.
+std::optional<TraceFinding> findExpiredZnode(const HitRun& r);
+std::optional<TraceFinding> findLackingZnode(const HitRun& r);
+std::optional<TraceFinding> findLostWatch(const HitRun& r);
+std::optional<TraceFinding> findNoSession(const HitRun& r);
+
+QString lostWatchClause(const std::string& path);
 
 }  // namespace zab

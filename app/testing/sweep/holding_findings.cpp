@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/testing/sweep/holding_findings.h"
-
+// What a program has lost through a fault, and has not got back: znodes, watches, or its session.
 #include "app/testing/sweep/fault_plan.h"
+#include "app/testing/sweep/hit_run.h"
 #include "app/testing/sweep/watch_probe.h"
 
 namespace zab {

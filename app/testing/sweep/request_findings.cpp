@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/testing/sweep/request_findings.h"
-
+// What a program did about a request that a fault has interrupted.
 #include "app/testing/sweep/diagnosis.h"
 #include "app/testing/sweep/fault_plan.h"
-#include "app/testing/sweep/holding_findings.h"
+#include "app/testing/sweep/hit_run.h"
 
 #include <QRegularExpression>
 
