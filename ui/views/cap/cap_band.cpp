@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/cap/cap_band.h"
-
+// One side of the partition: its servers of both registries, its providers, and its consumers with their answers.
 #include "engine/simulator/lab/view_voting.h"
 #include "ui/views/cap/cap_answers.h"
 #include "ui/views/cap/cap_listings.h"
+#include "ui/views/cap/cap_parts.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/words/text/eureka_words.h"
 #include "ui/words/text/stage_words.h"

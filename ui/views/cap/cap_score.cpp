@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/cap/cap_score.h"
-
+// The count of the replies: a row for each side of the partition, with a bar for each registry.
 #include "ui/views/cap/cap_answers.h"
 #include "ui/views/cap/cap_facts.h"
 #include "ui/views/cap/cap_layout.h"
 #include "ui/views/cap/cap_looks.h"
+#include "ui/views/cap/cap_parts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 

@@ -2,9 +2,8 @@
 #include "ui/views/cap/cap_view.h"
 
 #include "ui/views/cap/cap_answers.h"
-#include "ui/views/cap/cap_band.h"
 #include "ui/views/cap/cap_listings.h"
-#include "ui/views/cap/cap_score.h"
+#include "ui/views/cap/cap_parts.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/roster/roster_cards.h"
 

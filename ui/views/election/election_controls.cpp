@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/election/election_controls.h"
-
+// The strip of an election's stages, and the switch for the size of its steps.
+#include "ui/views/election/election_parts.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/words/text/stage_words.h"
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The parts of the Election view, from left to right.
+// The parts of the Election view: those of its rows from left to right, and then its controls.
 #pragma once
 
 #include "ui/views/election/election_race.h"
+#include "ui/views/kit/parts.h"
 #include "ui/views/roster/roster.h"
 
 namespace zab {
@@ -28,5 +29,12 @@ void drawJoinSteps(Canvas& canvas, const ViewInput& in, const ServerView& server
 
 /// How much of the width of all three fields is needed for those that are shown.
 double shareOfVoteFields(const ViewInput& in);
+
+void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// Draws the step size switch at the right end of `line`, if it fits, and returns its width. Only a simulated run in
+/// the window has this switch.
+double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// Draws ZAB's four phases, which a lesson can show instead of the strip's steps.
+void drawPhaseStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
 
 }  // namespace zab

@@ -2,7 +2,6 @@
 #include "ui/views/election/election_view.h"
 
 #include "engine/simulator/verdicts/clauses.h"
-#include "ui/views/election/election_controls.h"
 #include "ui/views/election/election_parts.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/ballot_box.h"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/overview/overview_clients.h"
-
+// Clients beside their servers, with their last call and its reply. Those that do not fit are counted.
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/kit/client_words.h"
@@ -8,6 +7,7 @@
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/views/overview/overview_parts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab::overview {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/overview/overview_servers.h"
-
+// Draws the cards of the servers, with the last zxid, the followed values, and badges for ongoing conditions.
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/views/overview/overview_parts.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
 #include "ui/words/text/verdict_words.h"

@@ -2,9 +2,8 @@
 #include "ui/views/overview/overview_view.h"
 
 #include "engine/simulator/world/command.h"
-#include "ui/views/overview/overview_clients.h"
 #include "ui/views/overview/overview_network.h"
-#include "ui/views/overview/overview_servers.h"
+#include "ui/views/overview/overview_parts.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
 

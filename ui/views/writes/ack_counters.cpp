@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/writes/ack_counters.h"
-
+// A leader's panel in the Writes view: a column for each write, in which every ACK lands in its sender's row.
 #include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/views/writes/writes_parts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {

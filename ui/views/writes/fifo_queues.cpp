@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/writes/fifo_queues.h"
-
+// Draws a leader's connection to one learner: the FIFO queue to the learner, and the messages coming back.
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/views/writes/writes_parts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/writes/recent_entries.h"
-
+// The end of each server's log, as the Writes view shows it.
 #include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/roster/server_lines.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/views/writes/writes_parts.h"
 #include "ui/words/text/stage_words.h"
 
 #include <set>

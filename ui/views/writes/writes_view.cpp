@@ -3,10 +3,8 @@
 
 #include "ui/views/kit/leadership.h"
 #include "ui/views/roster/request_lines.h"
-#include "ui/views/writes/ack_counters.h"
-#include "ui/views/writes/fifo_queues.h"
-#include "ui/views/writes/recent_entries.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/views/writes/writes_parts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Clients beside their servers, with their last call and its reply. Those that do not fit are counted.
+// The servers and the clients of the Overview.
 #pragma once
 
 #include "ui/views/kit/parts.h"
 #include "ui/views/overview/overview_ways.h"
 
 namespace zab::overview {
+
+void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRoom& room);
+/// Beside the leader, while a write is under way: how many servers have saved it.
+void drawLeadersCount(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room);
+/// Why a server refused to start or exited, in a note beside it.
+void drawRefusals(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room);
 
 using ClientsByServer = std::map<ServerId, std::vector<const ClientView*>>;
 

@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The count of the replies: a row for each side of the partition, with a bar for each registry.
+// The parts of the CAP view: a band for each side of the partition, and the count of the replies.
 #pragma once
 
+#include "ui/views/cap/cap_layout.h"
 #include "ui/views/kit/parts.h"
 
 namespace zab {
+
+struct CapDrawn {
+    std::size_t servers = 0, clients = 0;
+};
+CapDrawn drawCapBand(Canvas& canvas, const ViewInput& in, const CapBand& band);
+/// Says whether Eureka is in self-preservation on these servers, such as "self-preservation: off".
+QString selfPreservationWord(const CapView& cap, const std::vector<const ServerView*>& servers);
 
 /// The sides that have a row, from the top. See LookupTally::side.
 std::vector<std::uint32_t> capScoreRows(const LookupScore& score);
