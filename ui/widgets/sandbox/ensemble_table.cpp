@@ -42,7 +42,6 @@ void keepHexAsTyped(QWidget& part) {
 EnsembleTable::EnsembleTable(EnsemblePlan& plan) : m_plan(plan), m_grid(new QGridLayout), m_problem(new QLabel) {
     m_problem->setObjectName(QStringLiteral("problem"));
     m_problem->setWordWrap(true);
-    keepHexAsTyped(*m_problem);
     auto* parts = new QVBoxLayout(this);
     parts->setContentsMargins({});
     parts->addLayout(m_grid);
@@ -133,8 +132,7 @@ void EnsembleTable::showRow(ServerId server, const StartingState* state) {
 void EnsembleTable::refresh(const std::variant<StartingState, SituationProblem>& outcome) {
     while (std::ssize(m_rows) < m_plan.servers()) addRow(ServerId{static_cast<int>(m_rows.size()) + 1});
     const auto* problem = std::get_if<SituationProblem>(&outcome);
-    m_problem->setText(problem ? problemSentence(*problem, m_plan) : QString());
-    m_problem->setVisible(problem != nullptr);
+    m_problem->hide();  // The caption says why a table is refused.
     for (ServerId id{1}; const Row& row : m_rows) {
         const bool exists = id.value <= m_plan.servers(), isAtFault = problem && problem->server == id;
         for (QWidget* part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
@@ -143,7 +141,7 @@ void EnsembleTable::refresh(const std::variant<StartingState, SituationProblem>&
         setStyleProperty(*row.name, "isFaulty", isAtFault);
         for (QLineEdit* cell : {row.last, row.applied}) {
             const bool isFaulty = isAtFault && isAboutApplied(problem->kind) == (cell == row.applied);
-            cell->setAccessibleDescription(isFaulty ? m_problem->text() : QString());
+            cell->setAccessibleDescription(isFaulty ? problemSentence(*problem, m_plan) : QString());
             setStyleProperty(*cell, "isFaulty", isFaulty);
         }
         ++id.value;

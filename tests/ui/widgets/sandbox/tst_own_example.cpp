@@ -293,7 +293,7 @@ private:
     QString problem() const {
         for (const QLabel* label : part<EnsemblePanel>().findChildren<QLabel*>("problem"))
             if (label->isVisible()) return label->text();
-        return {};
+        return button("use")->isEnabled() ? QString() : caption();
     }
 
     QString picture() const {
