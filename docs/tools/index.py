@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""index.py scenarios|rules|bugs|properties [zh_CN]: prints a list for lessons.md or finding-bugs.md."""
+"""index.py scenarios|bugs|properties [zh_CN]: prints a list for lessons.md or finding-bugs.md."""
 import re
 import sys
 from collections.abc import Callable
@@ -58,9 +58,8 @@ def scenarios(language: Language) -> list[str]:
     return lines
 
 
-def demos(language: Language, of_rules: bool) -> list[str]:
-    scripts = [path for path in ROOT.glob("resources/exhibits/*.lab") if path.name.startswith("rule-") == of_rules]
-    scripts.sort(key=lambda script: script.stem.removesuffix("-before"))  # a bug comes before its fix
+def bugs(language: Language) -> list[str]:
+    scripts = sorted(ROOT.glob("resources/exhibits/*-before.lab"), key=lambda script: script.stem)
     return [link(script, language) for script in scripts]
 
 
@@ -73,8 +72,7 @@ def properties(language: Language) -> list[str]:
 
 LISTS: dict[str, Callable[[Language], list[str]]] = {
     "scenarios": scenarios,
-    "rules": lambda language: demos(language, of_rules=True),
-    "bugs": lambda language: demos(language, of_rules=False),
+    "bugs": bugs,
     "properties": properties,
 }
 
