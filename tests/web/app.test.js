@@ -137,6 +137,13 @@ inBrowsers((test) => {
             await tab.rest();
             await trigger(...ids);
         };
+        const ask = async () => {
+            await tab.app("trigger", "lecture.ask");
+            await until(() => tab.page.evaluate(() => document.activeElement.inputMode === "text"), "the field");
+            await tab.page.keyboard.type("Who leads?");
+            await tab.press("Enter");
+            await tab.rest();
+        };
         const incident = () => tab.app("paste", leaderLog).then(() => tab.place("incident.recreate"));
         const situations = [
             () => trigger("sandbox.open", "write"),
@@ -156,13 +163,13 @@ inBrowsers((test) => {
                 await tab.click(["power", 3], "run.play");
                 await tab.shows("You won");
             },
+            () => trigger("sandbox.open").then(ask),
             async () => {
-                await trigger("sandbox.open");
-                await tab.app("trigger", "lecture.ask");
-                await until(() => tab.page.evaluate(() => document.activeElement.inputMode === "text"), "the field");
-                await tab.page.keyboard.type("Who leads?");
-                await tab.press("Enter");
-                await tab.rest();
+                for (const start of ["sandbox.open", "sandbox.newExperiment"]) {
+                    await trigger(start);
+                    await ask();
+                    await trigger("write");
+                }
             },
             incident,
             () => incident().then(() => trigger("real.leave")),
@@ -183,6 +190,22 @@ inBrowsers((test) => {
         }
         // The test of a long run has the first. The second needs two screens.
         assert.deepEqual([...left], ["run.stop", "presenter.swap"]);
+    });
+
+    test("PageDown teaches a section of the study note", async (visit) => {
+        const tab = await visit.open();
+        await tab.hurry();
+        await tab.app("trigger", "present");
+        await tab.app("openLink", "#guide=note&section=1");
+        const verdicts = new Set();
+        for (let presses = 0; presses < 40 && !await tab.app("locate", "zab::CorrectionsDialog"); ++presses) {
+            const { caption } = await tab.rest();
+            if (caption.startsWith("This claim is")) verdicts.add(caption);
+            await tab.press("PageDown");
+            await tab.rest();
+        }
+        await tab.shows("Corrections to the study note");
+        assert.ok(verdicts.size >= 3, [...verdicts].join("\n"));
     });
 
     test("a button's menu opens and closes", async (visit) => {
