@@ -5,16 +5,37 @@
 #include "ui/widgets/shell/dialog_pages.h"
 #include "ui/widgets/shell/shell.h"
 
-#include <QAbstractScrollArea>
+#include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QApplication>
+#include <QLabel>
+#include <QMouseEvent>
+#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QScroller>
+#include <QTextEdit>
 
 #include <algorithm>
+#include <array>
 
 namespace zab {
 namespace {
+
+void clearSelection(auto* editor) {
+    if (!editor) return;
+    QTextCursor cursor = editor->textCursor();
+    if (!cursor.hasSelection()) return;
+    cursor.clearSelection();
+    editor->setTextCursor(cursor);
+}
+
+/// Qt drags selected text in a nested event loop, which would hang the tab.
+void preventTextDrag(QWidget& pressed, const QMouseEvent& press) {
+    if (press.button() != Qt::LeftButton || press.modifiers().testFlag(Qt::ShiftModifier)) return;
+    if (auto* label = qobject_cast<QLabel*>(&pressed); label && label->hasSelectedText()) label->setSelection(0, 0);
+    clearSelection(qobject_cast<QTextEdit*>(pressed.parent()));
+    clearSelection(qobject_cast<QPlainTextEdit*>(pressed.parent()));
+}
 
 class PageWidgets : public QObject {
 public:
@@ -33,6 +54,7 @@ private:
         if (!widget) return false;
         const QEvent::Type type = event->type();
         if (type == QEvent::Polish) prepare(*widget);
+        if (type == QEvent::MouseButtonPress) preventTextDrag(*widget, *static_cast<QMouseEvent*>(event));
         const bool isShownAgain = type == QEvent::WindowStateChange && widget->isVisible() && widget->isFullScreen();
         if ((type == QEvent::Show || isShownAgain) && widget != &m_main) fitOnPage(*widget);
         if (type == QEvent::Show && widget->isWindow())
@@ -47,9 +69,10 @@ private:
 
     /// The page keeps an entry in the browser's history for each time that Back has something to do here.
     void tellDepth() const {
-        const bool hasMenu = QApplication::activePopupWidget() != nullptr;
-        const auto depth = static_cast<int>(openDialogsOf(m_main).size()) + (hasMenu ? 1 : 0) + (isOnHome() ? 0 : 1);
-        platform::page::call("setDepth", {depth});
+        const std::array layers{QApplication::activePopupWidget() != nullptr, !m_shell.mode.layout().hasPicture,
+                                !isOnHome()};
+        platform::page::call("setDepth",
+                             {static_cast<int>(openDialogsOf(m_main).size() + std::ranges::count(layers, true))});
     }
 
     /// Returns false if Back should leave the site.
@@ -63,15 +86,23 @@ private:
             return true;
         }
         if (isOnHome()) return false;
-        m_shell.actions.action("home").trigger();
+        const WindowLayout& layout = m_shell.mode.layout();
+        if (layout.hasPicture || !layout.hasRun) m_shell.actions.action("home").trigger();
+        else m_shell.hide(std::string(layout.sideDrawer.empty() ? layout.bottomDrawer : layout.sideDrawer));
         return true;
     }
 
-    static void prepare(QWidget& widget) {
+    void prepare(QWidget& widget) const {
         // Qt shows these two menus in a nested event loop, which would hang the tab.
         if (qobject_cast<QScrollBar*>(&widget) || qobject_cast<QAbstractSpinBox*>(&widget))
             widget.setContextMenuPolicy(Qt::PreventContextMenu);
-        if (auto* area = qobject_cast<QAbstractScrollArea*>(&widget)) QScroller::grabGesture(area->viewport());
+        auto* area = qobject_cast<QAbstractScrollArea*>(&widget);
+        if (!area) return;
+        auto* list = qobject_cast<QAbstractItemView*>(area);
+        if (list) list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);  // The scroller counts in pixels.
+        // The mouse's gesture holds a press back until it is no swipe, so a swipe neither selects nor clicks anything.
+        QScroller::grabGesture(area->viewport(),
+                               m_isTouchScreen ? QScroller::LeftMouseButtonGesture : QScroller::TouchGesture);
     }
 
     // Qt would let an ordinary window fill the page, without a button that closes it.
@@ -97,6 +128,7 @@ private:
 
     Shell& m_shell;
     QWidget& m_main;
+    bool m_isTouchScreen = platform::page::call("isTouchScreen").toBool();
 };
 
 }  // namespace

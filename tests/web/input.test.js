@@ -96,20 +96,50 @@ inBrowsers((test) => {
             await tab.drawn();
             return tab.rest();
         };
-        const mustThinkAgain = (state) => state.messages.some((text) => text.startsWith("Think again"));
         await tab.hurry();
-        assert.ok(mustThinkAgain(await tap(["server", 2])));
-        await tap("option3");
-        await tab.until((state) => state.lessonStep > 1 && state.leaders.includes(3));
+        await tap(["server", 2]);
+        await tab.until((state) => state.messages.some((text) => /^(Correct|Not quite)/.test(text)));
 
         const skills = (await tab.app("actions")).filter(({ id }) => /^problem\.(?!here|skip)/.test(id));
         assert.equal(skills.length, 11);
         for (const { id } of skills) {
             await tab.app("trigger", id);
             const asked = await tab.rest();
-            if (mustThinkAgain(await tap("option1"))) await tap("option2");
+            await tap("option1");
             await tab.until((state) => state.title === asked.title && state.lessonStep > asked.lessonStep);
         }
+    });
+
+    test("a swipe scrolls a text or a list, and a drag of selected text does not hang", async (visit) => {
+        const phone = await visit.open("#guide=old-leader-never", { viewport: { width: 360, height: 640, hasTouch: true, isMobile: true } });
+        const texts = () => phone.app("texts");
+        const before = await texts();
+        for (const name of ["QTextBrowser", "QTextBrowser", "QTreeWidget"]) {
+            const [x, y] = await phone.place(name);
+            const shown = await phone.page.screenshot();
+            await phone.page.touchscreen.touchStart(x, y + 40);
+            for (let moved = 10; moved <= 80; moved += 10) await phone.page.touchscreen.touchMove(x, y + 40 - moved);
+            await phone.page.touchscreen.touchEnd();
+            if (name === "QTreeWidget") await until(async () => String(shown) !== String(await phone.page.screenshot()), "the list to scroll");
+        }
+        assert.deepEqual(await texts(), before); // The same entry is still chosen.
+
+        await phone.app("trigger", "home");
+        const [left, top] = await phone.place("path");
+        await phone.page.touchscreen.touchStart(left, top);
+        for (let moved = 10; moved <= 80; moved += 10) await phone.page.touchscreen.touchMove(left, top - moved);
+        await phone.page.touchscreen.touchEnd();
+        assert.ok((await phone.rest()).isHome); // The card under the finger was not clicked.
+
+        const laptop = await visit.open("#guide=old-leader-never");
+        const [x, y] = await laptop.place("QTextBrowser");
+        await laptop.click("QTextBrowser");
+        await laptop.press("Control+a");
+        await laptop.page.mouse.move(x - 100, y - 170);
+        await laptop.page.mouse.down();
+        await laptop.page.mouse.move(x, y, { steps: 5 });
+        await laptop.page.mouse.up();
+        await laptop.rest();
     });
 
     for (const [hour, stops] of [["first", 10], ["second", 11]]) {

@@ -46,10 +46,15 @@ inBrowsers((test) => {
             await until(async () => !await tab.app("locate", "dialogPage"), "the dialog to close");
             assert.ok(!(await tab.state()).isHome);
         }
+        await tab.app("trigger", "details");
+        await tab.place("zab::DetailsPanel");
+        await back();
+        await tab.place("zab::StageView");
         await back();
         await tab.until((state) => state.isHome);
         await back();
-        await until(() => page.url().endsWith("empty.html"), "the site to be left");
+        const hasLeft = () => page.evaluate(() => location.href.endsWith("empty.html")).catch(() => false);
+        await until(hasLeft, "the site to be left");
     });
 
     test("a damaged link says so, as text", async (visit) => {

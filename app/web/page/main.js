@@ -52,6 +52,7 @@ const services = {
         isDark: matchMedia("(prefers-color-scheme: dark)").matches,
     }),
     address: () => location.href.split("#")[0],
+    isTouchScreen: () => matchMedia("(pointer: coarse)").matches,
     setTitle: (title) => { document.title = title; },
     loadFontFor: (name) => {
         setLanguage(name);
