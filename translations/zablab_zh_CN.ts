@@ -42653,10 +42653,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Questions in lessons · %1
 Claims in the study guide · %2
-Challenges won: %3 of %4. Your progress is stored only on this computer.</source>
+Challenges won: %3 of %4. Your progress is stored only on this device.</source>
         <translation>课程中的问题 · %1
 学习指南中的说法 · %2
-已完成的挑战：%3 个（共 %4 个）。学习进度只保存在这台电脑上。</translation>
+已完成的挑战：%3 个（共 %4 个）。学习进度只保存在这台设备上。</translation>
     </message>
     <message>
         <source>Skills · Each dot is a kind of problem. Solve all kinds in a row to master the skill.</source>

@@ -241,6 +241,9 @@ void HomePage::stack(int em) {
     m_menus->setVisible(window.isSmall);
     widget()->layout()->setContentsMargins(window.isSmall ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
     m_picture->setMinimumHeight(isStacked ? 15 * em : 0);
+    // A column of wrapped texts gives no room to a widget that ignores its height, whatever its minimum is.
+    for (QWidget* part : std::initializer_list<QWidget*>{m_picture, m_status})
+        part->setSizePolicy(QSizePolicy::Ignored, isStacked ? QSizePolicy::Preferred : QSizePolicy::Ignored);
     m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isSmall ? 19 * em : 0);
     // A newcomer must not have to scroll past the sandbox to find the start.
     auto* holder = isStacked ? static_cast<QBoxLayout*>(widget()->layout()) : m_ways;
@@ -256,7 +259,8 @@ void HomePage::refresh() {
     arrange();
     m_motto->setText(tr("ZooKeeper is a service that helps programs agree, even when computers crash."));
     m_search->setText(tr("Search lessons and questions"));
-    const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
+    const int room = width() / (m_shell.mode.layout().isSmall ? 2 : 6);
+    const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, room);
     m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
     m_resume->setVisible(!m_shell.documents.isUnused());
     m_sandboxTitle->setText(tr("Sandbox"));

@@ -10,7 +10,9 @@ void installHome(Shell& shell) {
     auto* page = new HomePage(shell);
     shell.frame.setHome(page);
     shell.actions.add(
-        {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
+        {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}},
+        [&shell, page] {
+            page->ensureVisible(0, 0);  // The next step is at the top.
             shell.bench.client.post(Pause{});
             shell.messages.withdraw("run");
             shell.messages.expire(UserMessage::Until::NextRequest);

@@ -170,7 +170,7 @@ void StudyMap::showRecord() {
     const QString legend = tr("Skills · Each dot is a kind of problem. Solve all kinds in a row to master the skill.");
     m_sum->setText(
         legend + u'\n' +
-        tr("Questions in lessons · %1\nClaims in the study guide · %2\nChallenges won: %3 of %4. Your progress is stored only on this computer.")
+        tr("Questions in lessons · %1\nClaims in the study guide · %2\nChallenges won: %3 of %4. Your progress is stored only on this device.")
             .arg(inWords(right, wrong, open), claims)
             .arg(StudyRecord::challengesWon())
             .arg(courseChallenges().size()));

@@ -46,7 +46,8 @@ class TestSmallScreens : public PathWindow {
         for (const QWidget* widget : top.findChildren<QWidget*>()) {
             if (!widget->isVisible() || widget->window() != &top || widget->size().isEmpty()) continue;
             const QRect place(widget->mapTo(&top, QPoint()), widget->size());
-            const bool isLeaf = qobject_cast<const QAbstractButton*>(widget) || qobject_cast<const QLabel*>(widget);
+            const bool isLeaf = widget->inherits("zab::LivePicture") || qobject_cast<const QAbstractButton*>(widget) ||
+                                qobject_cast<const QLabel*>(widget);
             const auto* area = qobject_cast<const QScrollArea*>(widget);
             if (area && area->horizontalScrollBar()->maximum() > 0) faults << nameOf(*widget) + " is too wide";
             if (!isLeaf) continue;
