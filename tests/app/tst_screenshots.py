@@ -40,9 +40,15 @@ class Screenshots(Case):
         words = ["#lesson=copies&step=6"]
         self.assertEqual(self.picture(words, 0.7), self.picture(words, 0))
 
-    def test_everything_changes_only_a_lesson_that_leaves_details_out(self):
-        for lesson, pictures in [("#lesson=5&step=1", 2), ("#lesson=7&step=1", 1)]:
-            self.assertEqual(len({self.picture([lesson, *more], 0) for more in ([], ["--everything"])}), pictures)
+    def everything_changes(self, *words):
+        return self.picture(list(words), 0) != self.picture([*words, "--everything"], 0)
+
+    def test_everything_brings_the_tabs_of_the_views(self):
+        self.assertTrue(self.everything_changes("#lesson=7&step=1"))
+
+    def test_without_room_for_tabs_everything_changes_only_a_lesson_that_leaves_details_out(self):
+        self.assertTrue(self.everything_changes("#lesson=5&step=1", "--size", "390x780"))
+        self.assertFalse(self.everything_changes("#lesson=7&step=1", "--size", "390x780"))
 
 
 main()
