@@ -28937,8 +28937,8 @@ Screenshots: %1, saved in %2</source>
         <translation>在 %1 上，最后一次修改 %2 的是事务 %3。</translation>
     </message>
     <message>
-        <source>%1 loaded write %2 from its own log, but that write is not committed.</source>
-        <translation>%1 从本地日志加载了事务 %2，但这个事务没有提交。</translation>
+        <source>%1 loaded write %2 from its own disk, but that write is not committed.</source>
+        <translation>%1 从本地磁盘加载了事务 %2，但这个事务没有提交。</translation>
     </message>
     <message>
         <source>%1&apos;s tree lacks write %3, which changed %2.</source>

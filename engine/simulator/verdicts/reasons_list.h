@@ -169,7 +169,7 @@ ZAB_CLAUSE(NotAppliedYet, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 knows 
 // Znodes and watches
 ZAB_CLAUSE(BuiltIn, (Path), QT_TRANSLATE_NOOP("Verdict", "No write has changed the data of %1, which ZooKeeper creates itself."))
 ZAB_CLAUSE(LastApplied, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %3 is the last change to %2 that %1 has applied."))
-ZAB_CLAUSE(LoadedUncommitted, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 loaded write %2 from its own log, but that write is not committed."))
+ZAB_CLAUSE(LoadedUncommitted, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 loaded write %2 from its own disk, but that write is not committed."))
 ZAB_CLAUSE(LacksWrite, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1's tree lacks write %3, which changed %2."))
 ZAB_CLAUSE(HasOtherWrite, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1's log has a different write under zxid %2, which was used twice."))
 ZAB_CLAUSE(IsPersistent, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is persistent, so it stays until a client deletes it."))

@@ -47,6 +47,11 @@ private:
                 if (file.records[i]->zxid == zxid) return file.records[i].get();
         return nullptr;
     }
+    /// With ZOOKEEPER-1549, a snapshot holds writes that are newer than its name and than the server's last zxid.
+    Zxid newestLoadedBy(const ServerView& s) const {
+        const SnapshotFile* snapshot = m_lab.world().host(s.id).server.replica().disk().newestValidSnapshot();
+        return std::max(s.lastProcessed, snapshot ? snapshot->content->contentZxid : Zxid());
+    }
     /// Returns the proposal that the fact cites, if that has this zxid.
     const Event* citedProposal(Zxid zxid) const {
         const Event* proposed = proposalOf(m_event);
@@ -234,7 +239,7 @@ private:
         switch (m_clause.id) {
             case BuiltIn: return text(1) == "/" || text(1).starts_with("/zookeeper");
             case LastApplied: return must(server(1).tree.find(text(2))).mzxid == zxid(3);
-            case LoadedUncommitted: return !isCommitted(zxid(2)) && server(1).lastProcessed >= zxid(2);
+            case LoadedUncommitted: return !isCommitted(zxid(2)) && newestLoadedBy(server(1)) >= zxid(2);
             case LacksWrite:
                 return m_lab.world().host(actor(1).server()).server.applied() < zxid(3) && hasChanged(zxid(3), text(2));
             case IsContainer:
