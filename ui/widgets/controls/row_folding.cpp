@@ -60,7 +60,7 @@ private:
 void foldWhenCrowded(QWidget& part, QWidget& row, QBoxLayout& column) { new RowFolder(part, row, column); }
 
 void stackWideRows(QWidget& content, int width) {
-    constexpr const char* kIsStacked = "isStacked";
+    static constexpr const char* kIsStacked = "isStacked";
     constexpr int kMostParts = 6;  // A column of more would fill the screen.
     // A row's minimum depends on those inside it, so the innermost come first.
     const QList<QBoxLayout*> rows = content.findChildren<QBoxLayout*>();

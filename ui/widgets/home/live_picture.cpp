@@ -5,6 +5,7 @@
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/views/kit/parts.h"
 #include "ui/views/kit/ways.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/words/text/stage_words.h"
