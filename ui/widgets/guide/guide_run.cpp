@@ -118,7 +118,7 @@ void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
     const QString advice = tr("Click Next or Play to find out.");
     // Until the answer, the class needs only a claim. The run asks its own question.
-    UserMessage message{.owner = kGuideMessage, .takesRoom = true, .isForClass = isAnswered};
+    UserMessage message{.owner = kGuideMessage, .text = {}, .takesRoom = true, .isForClass = isAnswered};
     if (!entry->grade) {
         message.text = isAnswered ? guideWords(entry->question) : paragraphText({guideWords(entry->question), advice});
     } else if (isAnswered && m_shell.progress().branch.tells) {
