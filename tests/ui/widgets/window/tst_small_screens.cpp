@@ -31,6 +31,10 @@ class TestSmallScreens : public PathWindow {
     static bool isTextCut(const QWidget& widget) {
         if (const auto* tile = qobject_cast<const OptionTile*>(&widget)) return tile->isTextCut();
         if (widget.objectName().startsWith("idea")) return widget.width() < 150;  // These tiles paint their own text.
+        // The timeline's chips paint their text in a font of their own, which only their size hint knows.
+        if (widget.metaObject() == &QAbstractButton::staticMetaObject && widget.width() >= widget.sizeHint().width() &&
+            widget.sizePolicy().horizontalPolicy() == QSizePolicy::Fixed)
+            return false;
         if (const auto* button = qobject_cast<const QAbstractButton*>(&widget))
             return !button->inherits("zab::HomeCard") && !button->text().isEmpty() &&
                    button->width() < button->fontMetrics().size(Qt::TextShowMnemonic, button->text()).width() + 4;
