@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.22)
-project(ZabLab VERSION 1.3.0 DESCRIPTION "A ZooKeeper ensemble in slow motion" LANGUAGES CXX)
+project(ZabLab VERSION 1.4.0 DESCRIPTION "A ZooKeeper ensemble in slow motion" LANGUAGES CXX)
 
 option(ZAB_WERROR "Warnings are errors" OFF)
 option(ZAB_UNITY "Compile the sources in batches, which is several times quicker" OFF)
