@@ -65,6 +65,7 @@ bool isRecordingProgress = true;
 QDate dayOfTest;
 
 /// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
+/// Opening the settings writes what is pending, so a change that must be stored whole uses one object throughout.
 class StudySettings : public QSettings {
 public:
     StudySettings() {
@@ -134,8 +135,7 @@ StudyFields studyFields(Read read) {
     return fields;
 }
 
-StudyFields storedFields(const QString& id) {
-    const StudySettings settings;
+StudyFields storedFields(const QString& id, const StudySettings& settings = {}) {
     return studyFields([&](const char* name) { return settings.value(studyKey(id, name)).toString(); });
 }
 
@@ -177,7 +177,7 @@ int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QSt
 
 /// Adds the answer to the entry's history. The fields `number` and `day` are those that older releases read.
 AnswerHistory addAnswer(StudySettings& settings, const QString& id, GivenAnswer answer) {
-    AnswerHistory history = historyIn(storedFields(id));
+    AnswerHistory history = historyIn(storedFields(id, settings));
     answer.stamp = QDateTime(StudyRecord::today(), QTime::currentTime()).toSecsSinceEpoch();
     answer.day = StudyRecord::today().toJulianDay();
     history.add(answer);
@@ -310,7 +310,7 @@ void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess) {
     const QString id = idOfClaim(claim, revisionOf(claim));
     StudySettings settings;
     settings.store(studyKey(id, "said"), QLatin1String(word));
-    addAnswer(settings, id, {.isRight = resultOf(claim) == Result::Right});
+    addAnswer(settings, id, {.isRight = claim.grade && claim.grade->accepts(guess)});
 }
 
 // Version 1.3 stored no day with a claim.
@@ -371,9 +371,8 @@ QString StudyRecord::addFile(const QByteArray& json) {
     int answers = answersSoFar(settings);
     for (const QString& id : entries.keys()) {
         if (id.isEmpty()) continue;
-        const StudyFields own = storedFields(id), theirs = studyFields([&](const char* name) {
-                                                      return entries[id][QLatin1String(name)].toString();
-                                                  });
+        const auto inFile = [&](const char* name) { return entries[id][QLatin1String(name)].toString(); };
+        const StudyFields own = storedFields(id, settings), theirs = studyFields(inFile);
         const bool areTheirsBetter = rankInMerge(id, theirs) > rankInMerge(id, own);
         StudyFields merged = areTheirsBetter ? own : theirs;
         merged.insert(areTheirsBetter ? theirs : own);

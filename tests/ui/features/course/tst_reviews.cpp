@@ -151,6 +151,33 @@ private slots:
         QVERIFY(levelOf(Skill::Read).isMastered());
     }
 
+    /// A window that is killed between two writes would keep half of a file, or half of an answer.
+    void eachChangeReachesTheDiskInOneWrite() {
+        const QByteArray file = fileOfRandomStudent();
+        static int writes = 0;
+        const auto read = [](QIODevice& from, QSettings::SettingsMap& map) {
+            QDataStream stream(&from);
+            stream >> map;
+            return true;
+        };
+        const auto write = [](QIODevice& to, const QSettings::SettingsMap& map) {
+            QDataStream stream(&to);
+            stream << map;
+            ++writes;
+            return true;
+        };
+        QSettings::setDefaultFormat(QSettings::registerFormat(QStringLiteral("counted"), read, write));
+        QSettings::setPath(QSettings::defaultFormat(), QSettings::UserScope, m_settings.path());
+        QCOMPARE(StudyRecord::addFile(file), QString());
+        QCOMPARE(std::exchange(writes, 0), 1);
+        StudyRecord::noteJudged(*guideEntryNamed("zxid-bits"), Truth::Wrong);
+        QCOMPARE(std::exchange(writes, 0), 1);
+        StudyRecord::note(question(), true, true);
+        QCOMPARE(std::exchange(writes, 0), 1);
+        answer(Skill::Read, true);
+        QCOMPARE(std::exchange(writes, 0), 1);
+    }
+
     void aRoundKeepsToWhatThePathHasTaught() {
         StudyRecord::notePlace(firstHour(), {1, 1});
         QVERIFY(roundOfExercises(m_random).empty() && dueExercises().empty());
