@@ -118,7 +118,8 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
 /// The rows share the height that the footer leaves. Slim columns stay lower, because their cards would be mostly
 /// empty.
 void placeLockRows(LockPicture& picture, const QRectF& area) {
-    const double footer = hasLockFooter(picture) ? std::clamp(2 + 0.3 * (area.height() - 14), 2.0, 6.2) : 0.3;
+    constexpr double kRoomForWire = 1.3;  // A client's messages pass between the cards and the badge.
+    const double footer = hasLockFooter(picture) ? std::clamp(2 + 0.3 * (area.height() - 14), 2.0, 6.2) : kRoomForWire;
     const double least = picture.in.hasButtons() ? 5.6 : 4.4, legend = std::clamp(area.height() * 0.16 - 1.9, 0.4, 2.2);
     const double spare = area.height() - footer - legend - 6 - least;
     const double roominess = std::clamp(spare / 6.1, 0.0, picture.pitch < kLockLeastPitch ? 1.7 : 4.0);
