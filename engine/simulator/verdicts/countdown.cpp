@@ -139,10 +139,19 @@ private:
             add(Kind::StepsDown, s, {}, deadline - config.syncTimeout() - config.tickTime, deadline);
     }
 
+    /// The learner's connection is broken, but neither end knows that yet.
+    bool isLosingLeader(ServerId s) const {
+        const Learning* role = learning(s);
+        return role && expects([&](const PendingInput& in) {
+                   return in.from == ActorId(role->leader) && in.to == ActorId(s) &&
+                          in.connection == role->connection && std::holds_alternative<Disconnect>(in.message);
+               });
+    }
+
     /// A new leader would give every session a full timeout.
     bool hasLastingLeader() const {
         if (!workingLeader || hasFullLog(workingLeader) || endsBy(workingLeader, kNever)) return false;
-        const auto stays = [&](ServerId s) { return !hasFullLog(s) && !endsBy(s, kNever); };
+        const auto stays = [&](ServerId s) { return !hasFullLog(s) && !endsBy(s, kNever) && !isLosingLeader(s); };
         return isQuorumFor(workingLeader, serversWith(teamOf(workingLeader), stays));
     }
 

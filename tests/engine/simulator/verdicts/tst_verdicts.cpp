@@ -222,6 +222,8 @@ private slots:
         std::vector<std::uint64_t> seeds = tests::seedsToTry(60, 60);
         // After a heal, a follower's ACK and its report of a session are still held up.
         if (seeds.size() > 1) seeds.insert(seeds.end(), {328, 40028});
+        // A dropped packet has broken the only follower's connection, and the CLOSE is still in flight.
+        if (seeds.size() > 1) seeds.push_back(578457865);
         for (const std::uint64_t seed : seeds) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
