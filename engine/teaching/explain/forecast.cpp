@@ -192,7 +192,9 @@ void Forecast::judgeEvent(const Event& e) {
         m_outcome = now(hasFailed ? WillBeLost : WillSurvive, m_goal.zxid, e.actor);
         std::erase(m_news, leads(e.actor.server()));
     } else if (isOwn(Kind::Apply, EventKind::TxnApplied) || isOwn(Kind::Apply, EventKind::ServerServing)) {
+        // A server with a full disk can apply the write and drop its tree at once. Then neither outcome is true.
         if (server().applied() >= m_goal.zxid) m_outcome = now(WillApply, e.actor, m_goal.zxid);
+        else if (e.kind == EventKind::TxnApplied && fields::Write{e}.zxid() == m_goal.zxid) m_goal = {};
     } else if (isOwn(Kind::Reply, EventKind::ClientReply) && call.xid() == m_goal.number) {
         hasFailed = call.error() == ErrorCode::ConnectionLoss || call.error() == ErrorCode::SessionExpired;
         m_outcome = call.error() == ErrorCode::Ok ? now(WillSucceed, e.actor) : now(WillGet, e.actor, call.error());

@@ -50,7 +50,10 @@ class TestPrintedAnswers : public QObject {
 private slots:
     void holdInLecturesWithEveryCommand() {
         ExplanationAudit audit;
-        for (const std::uint64_t seed : seedsToTry(60, 300)) attend(audit, seed);
+        std::vector<std::uint64_t> seeds = seedsToTry(60, 300);
+        // An observer with a full disk applies a write, and drops its tree at once.
+        if (seeds.size() > 1) seeds.push_back(578457895);
+        for (const std::uint64_t seed : seeds) attend(audit, seed);
         audit.report(150);
     }
 
