@@ -24,6 +24,10 @@ public:
         for (const ServerId id : leaderFirst)
             if (const auto problem = takeStatedEnds(id)) return problem;
         if (!chooseFrom(m_epochs.begin())) return m_problem;
+        // An observer is to blame only if the voters' logs are possible, and then nobody else is.
+        m_checksObservers = true;
+        m_refusedEpoch = 0;
+        if (!chooseFrom(m_epochs.begin())) return m_problem;
         for (const ServerId id : m_ids) fillIn(id);
         return std::nullopt;
     }
@@ -83,6 +87,7 @@ private:
         const std::int64_t joined =
             votersWith([&](ServerId id) { return lastOf(id).epoch() >= epoch || endsAtStartOf(epoch, id); });
         if (joined >= m_state.quorum()) return true;
+        if (m_checksObservers) return false;
         const ServerId first = *std::ranges::find_if(
             m_ids, [&](ServerId id) { return std::ranges::count(logOf(id), epoch, &Zxid::epoch) > 0; });
         return refuse(
@@ -113,7 +118,8 @@ private:
             const auto hasIt = [&](ServerId id) { return lastOf(id) >= zxid; };
             if (isNewest && counter > 0 && votersWith(hasIt) < m_state.quorum()) continue;
             end.kept = counter;
-            if (areObserversBehind(epoch, counter) && chooseFrom(std::next(at))) return true;
+            if (m_checksObservers && !areObserversBehind(epoch, counter)) continue;
+            if (chooseFrom(std::next(at))) return true;
         }
         return false;
     }
@@ -139,6 +145,7 @@ private:
     Epochs m_epochs;
     SituationProblem m_problem;
     Epoch m_refusedEpoch = 0;
+    bool m_checksObservers = false;
 };
 
 }  // namespace

@@ -94,6 +94,14 @@ private slots:
         }
     }
 
+    void anObserverIsBlamedIfTheVotersAloneArePossible() {
+        Situation situation = situationOf("2.3 O|1.4 S|1.5 O");
+        situation.observers = 1;
+        const auto outcome = startingStateOf(situation);
+        const auto* problem = std::get_if<SituationProblem>(&outcome);
+        QVERIFY(problem && problem->kind == Kind::ObserverAhead && problem->server == ServerId{3});
+    }
+
     void randomSituationsAreReachedOrRightlyRefused() {
         const std::vector<std::uint64_t> seeds = tests::seedsToTry(1000, 10'000);
         std::size_t reached = 0;
