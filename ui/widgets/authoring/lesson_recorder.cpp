@@ -8,15 +8,14 @@
 #include "ui/widgets/authoring/lesson_recorder_editor.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 
-#include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QDir>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -44,15 +43,6 @@ QPushButton* recorderButton(const char* name) {
     auto* button = new QPushButton;
     button->setObjectName(QLatin1String(name));
     return button;
-}
-
-QLabel* recorderLabel(const char* name) {
-    auto* label = new QLabel;
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long path does not widen the window
-    return label;
 }
 
 void showInLabel(QLabel& label, const QString& text, const QColor& color) {
@@ -84,9 +74,9 @@ LessonRecorder::LessonRecorder(const Workbench& bench, Documents& documents, Win
       m_list(new QListWidget),
       m_editor(new LessonEntryEditor(m_draft)),
       m_scroll(new QScrollArea),
-      m_away(recorderLabel("away")),
-      m_verdict(recorderLabel("verdict")),
-      m_status(recorderLabel("status")),
+      m_away(wrappingLabel("away")),
+      m_verdict(wrappingLabel("verdict")),
+      m_status(wrappingLabel("status")),
       m_back(recorderButton("back")),
       m_move(recorderButton("move")),
       m_delete(recorderButton("delete")),

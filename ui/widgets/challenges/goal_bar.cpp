@@ -3,8 +3,8 @@
 
 #include "ui/widgets/challenges/win_drawer.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/shell/shell.h"
-#include "ui/words/details/answer_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/markup.h"
@@ -28,22 +28,13 @@ QString goalBarLine(const QString& heading, const QString& text) {
         .arg(textForGoalBar(heading).toHtmlEscaped(), textForGoalBar(text).toHtmlEscaped());
 }
 
-QLabel* goalBarLabel(const char* name, Qt::TextFormat format) {
-    auto* label = new QLabel;
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(format);
-    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    label->setWordWrap(true);
-    return label;
-}
-
 }  // namespace
 
 GoalBar::GoalBar(Shell& shell)
     : m_shell(shell),
-      m_goal(goalBarLabel("goal", Qt::PlainText)),
+      m_goal(wrappingLabel("goal")),
       m_moves(new QLabel),
-      m_text(goalBarLabel("goalText", Qt::RichText)) {
+      m_text(wrappingLabel("goalText", Qt::RichText)) {
     setObjectName(QStringLiteral("goalBar"));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_moves->setObjectName(QStringLiteral("moves"));

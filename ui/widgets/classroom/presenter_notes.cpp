@@ -5,6 +5,7 @@
 #include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/classroom/presenter_words.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QLabel>
@@ -12,25 +13,13 @@
 #include <QToolButton>
 
 namespace zab {
-namespace {
-
-QLabel* wrappingNoteLabel(const char* name) {
-    auto* label = new QLabel;
-    label->setObjectName(QLatin1String(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    return label;
-}
-
-}  // namespace
 
 PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
     : m_shell(shell),
       m_words(words),
       m_poll(shell.part<Poll>()),
       m_clock(new QToolButton),
-      m_place(wrappingNoteLabel("soft")),
+      m_place(wrappingLabel("soft")),
       m_answer(makeBox("rightAnswer")),
       m_notes(makeBox("notes")),
       m_next(makeBox("nextText")),
@@ -59,7 +48,7 @@ PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
 }
 
 PresenterNotes::Box PresenterNotes::makeBox(const char* name) {
-    const Box box{new Card, wrappingNoteLabel("soft"), wrappingNoteLabel(name)};
+    const Box box{new Card, wrappingLabel("soft"), wrappingLabel(name)};
     box.card->column()->setSpacing(2);
     box.card->column()->addWidget(box.heading);
     box.card->column()->addWidget(box.text);

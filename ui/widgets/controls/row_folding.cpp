@@ -3,6 +3,7 @@
 
 #include <QBoxLayout>
 #include <QEvent>
+#include <QLabel>
 #include <QVariant>
 #include <QWidget>
 
@@ -70,6 +71,15 @@ void stackWideRows(QWidget& content, int width) {
         row->setProperty(kIsStacked, row->minimumSize().width() > width && row->count() <= kMostParts);
         if (row->property(kIsStacked).toBool()) row->setDirection(QBoxLayout::TopToBottom);
     });
+}
+
+QLabel* wrappingLabel(const char* name, Qt::TextFormat format) {
+    auto* label = new QLabel;
+    label->setObjectName(QLatin1String(name));
+    label->setTextFormat(format);
+    label->setWordWrap(true);
+    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    return label;
 }
 
 }  // namespace zab

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps the controls of a crowded row from overlapping.
+// Keeps controls from overlapping in a crowded row, and from widening the window.
 #pragma once
 
+#include <Qt>
+
 class QBoxLayout;
+class QLabel;
 class QWidget;
 
 namespace zab {
@@ -13,5 +16,8 @@ void foldWhenCrowded(QWidget& part, QWidget& row, QBoxLayout& column);
 
 /// Turns each row inside `content` that needs more than `width` into a column, and back into a row once it fits.
 void stackWideRows(QWidget& content, int width);
+
+/// Makes a label that wraps at whatever width it is given, so that a long path does not widen the window.
+QLabel* wrappingLabel(const char* name = "", Qt::TextFormat format = Qt::PlainText);
 
 }  // namespace zab

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/bridge/observed_client.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/inspect/evidence_html.h"
 #include "ui/widgets/playback/run_actions.h"
@@ -187,10 +188,7 @@ QString roundHtml(const Shell& shell) {
 
 }  // namespace
 
-DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_answers(shell, this), m_title(new QLabel) {
-    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_title->setTextFormat(Qt::PlainText);
-    m_title->setWordWrap(true);
+DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_answers(shell, this), m_title(wrappingLabel()) {
     addToHead(m_title, 1);
     connect(this, &TextDrawer::closeWanted, this, [&shell] { shell.hide("details"); });
     connect(this, &TextDrawer::linkClicked, this, &DetailsPanel::follow);
