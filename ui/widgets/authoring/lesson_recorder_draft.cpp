@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
 
+#include "engine/core/base/find.h"
 #include "engine/runs/document/sandbox.h"
+#include "engine/runs/playback/own_questions.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/features/files/whole_file.h"
@@ -28,13 +30,6 @@ bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
     if (!a.script || !b.script || a.script == b.script) return a.script && b.script;
     return a.script->file == b.script->file && a.script->scenario == b.script->scenario &&
            std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
-}
-
-/// Returns the root of the tree that contains branch `id`, or nothing if that branch no longer exists.
-std::optional<int> rootOfBranch(const std::vector<BranchInfo>& all, int id) {
-    const auto branch = std::ranges::find(all, id, &BranchInfo::id);
-    if (branch == all.end()) return std::nullopt;
-    return rootOfBranch(all, branch->parent).value_or(id);
 }
 
 std::vector<recording::Entry> entriesOfItems(const std::vector<LessonDraft::Item>& items) {
@@ -162,8 +157,8 @@ LessonDraft::Shown LessonDraft::shown() const {
         return Shown::Trial;
     // Start over keeps the script, but begins a tree of its own without the user's actions.
     const std::vector<BranchInfo>& all = m_bench.feed.progress().branches;
-    const std::optional<int> ownRoot = rootOfBranch(all, m_home.id);
-    const bool isOfItsTree = !ownRoot || ownRoot == rootOfBranch(all, branch.id);
+    const BranchInfo *own = findBy(all, m_home.id, &BranchInfo::id), *listed = findBy(all, branch.id, &BranchInfo::id);
+    const bool isOfItsTree = !own || (listed && ensembleOf(*own, all).id == ensembleOf(*listed, all).id);
     return m_edits == 0 || (isOfOneScript(branch, m_home) && isOfItsTree) ? Shown::ItsRun : Shown::AnotherRun;
 }
 
@@ -316,10 +311,7 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
 // --- editing
 // ----------------------------------------------------------------------------------------------------------
 
-const LessonDraft::Item* LessonDraft::find(int id) const {
-    const auto item = std::ranges::find(m_items, id, &Item::id);
-    return item == m_items.end() ? nullptr : &*item;
-}
+const LessonDraft::Item* LessonDraft::find(int id) const { return findBy(m_items, id, &Item::id); }
 
 void LessonDraft::edited() {
     ++m_edits, m_reviewing.cancel();

@@ -215,14 +215,11 @@ void BranchActions::toggleComparison() {
 void BranchActions::showNextAsB() {
     const Progress& progress = m_shell.progress();
     const int b = progress.comparison ? std::max(progress.branch.id, progress.comparison->beside) : BranchInfo::kNone;
-    const auto rootOf = [this](const BranchInfo& branch) {
-        const BranchInfo* root = &branch;
-        while (const BranchInfo* parent = find(root->parent)) root = parent;
-        return root->id;
-    };
+    const int root = ensembleOf(progress.branch, progress.branches).id;
     std::vector<int> ids;
     for (const BranchInfo& branch : progress.branches)
-        if (branch.parent != BranchInfo::kNone && rootOf(branch) == rootOf(progress.branch)) ids.push_back(branch.id);
+        if (branch.parent != BranchInfo::kNone && ensembleOf(branch, progress.branches).id == root)
+            ids.push_back(branch.id);
     const auto next = std::ranges::upper_bound(ids, b);
     if (!ids.empty()) showAsB(next == ids.end() ? ids.front() : *next);
 }
