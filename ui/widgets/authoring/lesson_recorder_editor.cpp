@@ -33,9 +33,8 @@ void nameField(QLineEdit& field, const QString& placeholder, const QString& name
 
 }  // namespace
 
-LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
-    : QWidget(parent),
-      m_draft(draft),
+LessonEntryEditor::LessonEntryEditor(LessonDraft& draft)
+    : m_draft(draft),
       m_text(new QPlainTextEdit),
       m_question(new QWidget),
       m_aboutLabel(new QLabel),

@@ -26,7 +26,7 @@ class LessonEntryEditor : public QWidget {
     Q_OBJECT
 
 public:
-    explicit LessonEntryEditor(LessonDraft& draft, QWidget* parent = nullptr);
+    explicit LessonEntryEditor(LessonDraft& draft);
 
     /// Shows the draft's item with this id. An unknown id leaves the editor empty.
     void setItem(int id);

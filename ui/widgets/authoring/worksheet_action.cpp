@@ -7,7 +7,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/features/worksheet/worksheet_file.h"
-#include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"

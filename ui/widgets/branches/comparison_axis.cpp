@@ -8,7 +8,6 @@
 #include "ui/words/text/event_text.h"
 
 #include <QMouseEvent>
-#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>

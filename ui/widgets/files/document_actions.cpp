@@ -18,7 +18,6 @@
 #include "ui/words/text/event_text.h"
 
 #include <QAbstractButton>
-#include <QAction>
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QTimer>

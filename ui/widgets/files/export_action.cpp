@@ -12,7 +12,6 @@
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
 
-#include <QAction>
 #include <QDir>
 #include <QRegularExpression>
 
