@@ -69,18 +69,13 @@ void EnsembleMembers::addActions() {
                              .needsSimulator = true});
     const Text tip =
         QT_TRANSLATE_NOOP("Shell", "Starts a new server, which an administrator's client then adds with reconfig");
-    m_shell.actions.add({.id = "sandbox.addServer",
-                         .label = QT_TRANSLATE_NOOP("Shell", "Add a voting server"),
-                         .tip = tip,
-                         .menu = {"members", 1},
-                         .isEnabled = isFree},
-                        [this] { add(Role::Voter); });
-    m_shell.actions.add({.id = "sandbox.addObserver",
-                         .label = QT_TRANSLATE_NOOP("Shell", "Add an observer"),
-                         .tip = tip,
-                         .menu = {"members", 2},
-                         .isEnabled = isFree},
-                        [this] { add(Role::Observer); });
+    const auto offer = [&](const char* id, Text label, int rank, Role role) {
+        m_shell.actions.add(
+            {.id = id, .label = std::move(label), .tip = tip, .menu = {"members", rank}, .isEnabled = isFree},
+            [this, role] { add(role); });
+    };
+    offer("sandbox.addServer", QT_TRANSLATE_NOOP("Shell", "Add a voting server"), 1, Role::Voter);
+    offer("sandbox.addObserver", QT_TRANSLATE_NOOP("Shell", "Add an observer"), 2, Role::Observer);
 }
 
 std::vector<std::pair<QString, EnsembleMembers::Role>> EnsembleMembers::choicesFor(const ServerView& server) const {
@@ -148,10 +143,8 @@ ClientId EnsembleMembers::prepareAdmin(ServerId avoided) {
 // As ZooKeeper's guide advises, the server first starts and synchronizes, and becomes a member only then.
 // The reconfig is recorded by the same click, so Back, Undo and the journal cannot separate the two.
 void EnsembleMembers::startFirst(const Command& start) {
-    RunUntil synchronized;
-    synchronized.time = msec(500);
     m_shell.bench.client.execute(start);
-    m_shell.bench.client.runAtOnce({0, {}, synchronized});
+    m_shell.bench.client.runAtOnce(letPass(msec(500)));
 }
 
 void EnsembleMembers::add(Role role) {

@@ -36,12 +36,6 @@ ButtonPlace watchButton(Shell& shell, const RequestTarget& target) {
     return {ButtonPlace::Bar::Strip, 3, label};
 }
 
-void skipAhead(LabClient& client, SimTime duration) {
-    RunUntil run;
-    run.time = duration;
-    client.runAtOnce({0, {}, run});
-}
-
 }  // namespace
 
 QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target)
@@ -130,7 +124,7 @@ void QuickActions::run(const Plan& plan) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const bool maySkip = !view.traffic.isOn && !m_requests.areHeld();
     if (m_shell.progress().playing && !view.traffic.isOn) m_shell.bench.client.post(Pause{});
-    if (!view.leader && maySkip) skipAhead(m_shell.bench.client, msec(600));
+    if (!view.leader && maySkip) m_shell.bench.client.runAtOnce(letPass(msec(600)));
     m_action = m_shell.bench.client.currentAction();
     m_skipsLeft = maySkip ? kMostSkips : 0;
     m_waiting = plan;
@@ -144,7 +138,7 @@ void QuickActions::proceed() {
     const ClusterView& view = *m_shell.bench.feed.view();
     const ClientView* client = clientIn(view, m_target.planner().actingClient());
     const bool reconnects = view.leader && client && !client->connected && RequestPlanner::canAct(*client);
-    if (reconnects && m_skipsLeft-- > 0) return skipAhead(m_shell.bench.client, msec(200));
+    if (reconnects && m_skipsLeft-- > 0) return m_shell.bench.client.runAtOnce(letPass(msec(200)));
     m_sender.send(std::exchange(m_waiting, nullptr)(m_target.planner()));
 }
 

@@ -49,6 +49,12 @@ std::vector<Command> callsThatCreate(ClientCall call, const DataTree& tree) {
 
 }  // namespace
 
+Statement letPass(SimTime duration) {
+    RunUntil run;
+    run.time = duration;
+    return {0, {}, run};
+}
+
 Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto playHeld = [this] {
         m_shell.refresh();
@@ -96,9 +102,8 @@ void Requests::prepare(const std::vector<Command>& commands) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const bool holdsOne = areHeld() && std::ranges::any_of(view.clients, &ClientView::outstanding);
     if (commands.empty() || holdsOne || view.traffic.isOn) return;
-    RunUntil run;
-    run.time = msec(150);  // enough for a session and a few writes, and too short for any timeout
-    m_shell.bench.client.runAtOnce({0, {}, run});
+    // This is enough for a session and a few writes, and too short for any timeout.
+    m_shell.bench.client.runAtOnce(letPass(msec(150)));
 }
 
 void Requests::send(const std::vector<Command>& commands) {

@@ -11,7 +11,11 @@
 namespace zab {
 
 class Shell;
+struct Statement;
 struct Verdict;
+
+/// Returns the statement that runs for so long.
+Statement letPass(SimTime duration);
 
 class Requests : public QObject {
     Q_OBJECT

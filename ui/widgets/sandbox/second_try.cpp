@@ -15,12 +15,6 @@ constexpr const char* kSecondTry = "second try";
 template <class Action>
 concept NamesPacket = requires(Action action) { action.sequence; };
 
-Statement letPass(SimTime duration) {
-    RunUntil run;
-    run.time = duration;
-    return {0, {}, run};
-}
-
 bool commitsThrough(const ClusterView& view, ServerId id) {
     const ServerView* server = serverIn(view, id);
     return server && server->canCommit;

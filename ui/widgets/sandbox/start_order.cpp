@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/start_order.h"
 
+#include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -37,19 +38,16 @@ std::optional<JointStart> jointStartIn(const Progress& progress, const ClusterVi
 
 // The starts are carried out at once and then rewound, so that Play goes through them like through any other past.
 void replayInOrder(LabClient& client, const JointStart& joint) {
-    RunUntil pause;
-    pause.time = sec(3);
+    const SimTime pause = sec(3);
     client.post(BeginAction{client.currentAction()});
     client.ask(SeekToPlace{joint.before});
     for (const ActorId server : joint.servers) {
         client.execute(StartServers{{server.server()}});
-        if (server != joint.servers.back()) client.runAtOnce({0, {}, pause});
+        if (server != joint.servers.back()) client.runAtOnce(letPass(pause));
     }
     client.seek(joint.before.step + 1);
     // Play alone would stop at the election, before the later servers have joined.
-    RunUntil all;
-    all.time = usec(pause.time.us * std::ssize(joint.servers));
-    client.runStatement({0, {}, all});
+    client.runStatement(letPass(usec(pause.us * std::ssize(joint.servers))));
 }
 
 }  // namespace
