@@ -120,9 +120,8 @@ const CourseLesson* LessonMenus::following() const {
 void LessonMenus::readRecord() {
     m_finished.clear();
     if (StudyRecord::isFinished(courseTour())) m_finished.insert(&courseTour());
-    for (const auto* lessons : {&courseStories(), &courseLessons()})
-        for (const CourseLesson& lesson : *lessons)
-            if (StudyRecord::isFinished(lesson)) m_finished.insert(&lesson);
+    for (const CourseLesson* lesson : storiesAndLessons())
+        if (StudyRecord::isFinished(*lesson)) m_finished.insert(lesson);
     emit finishedChanged();
 }
 

@@ -8,8 +8,6 @@
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 
-#include <QFileInfo>
-
 namespace zab {
 namespace {
 

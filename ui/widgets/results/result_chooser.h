@@ -34,7 +34,7 @@ public:
 private:
     bool requireResult();
     ResultChoice choice() const;
-    void send(const ResultChoice& choice, bool isGlance = false);
+    void send(const ResultChoice& choice, bool isGlance);
     void show(std::string_view topic, std::string line = {});
     void showNextTopic();
     void edit();

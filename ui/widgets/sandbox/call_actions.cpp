@@ -15,7 +15,6 @@
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/menu_commands.h"
-#include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>

@@ -8,7 +8,6 @@
 #include "ui/features/plans/request_plan.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/shell.h"
-#include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/frame.h"
 
+#include "engine/core/base/find.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
@@ -13,7 +14,6 @@
 #include "ui/widgets/shell/window_mode.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QMenuBar>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -202,8 +202,7 @@ const PanelSpec* Frame::panel(const std::string& id) const {
     std::string name = id;
     if (id == "recipe" || id == "recipes") name = "locks";
     if (id == "registries") name = "cap";
-    const auto found = std::ranges::find(m_panels, name, &PanelSpec::id);
-    return found == m_panels.end() ? nullptr : &*found;
+    return findBy(m_panels, name, &PanelSpec::id);
 }
 
 void Frame::setHome(QWidget* home) { layout()->addWidget(m_home = home); }

@@ -8,7 +8,6 @@
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/verdict_words.h"
 
-#include <QDir>
 #include <QMenuBar>
 #include <QScopedValueRollback>
 

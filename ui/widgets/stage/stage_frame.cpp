@@ -15,7 +15,6 @@
 #include "ui/words/text/event_text.h"
 
 #include <QAction>
-#include <QStyle>
 #include <QToolButton>
 
 namespace zab {

@@ -152,17 +152,15 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
         if (const auto tree = treePanAt(d->scene, d->pressAt); tree && !d->partitioning) {
             d->drag = Private::Drag::Pan;
             d->grabOffset = tree->first + d->pressAt;
-            setCursor(Qt::ClosedHandCursor);
         } else if (d->canDragClient()) {
             d->drag = Private::Drag::Client;
-            setCursor(Qt::ClosedHandCursor);
         } else if (d->pressed && d->pressed.kind != HitKind::Link && !d->partitioning) {
             if (d->pressed.kind != HitKind::Server || d->kinds[pane] != ViewKind::Overview) return;
             d->drag = Private::Drag::Server;
-            setCursor(Qt::ClosedHandCursor);
         } else {
             d->drag = Private::Drag::Line;
         }
+        if (d->drag != Private::Drag::Line) setCursor(Qt::ClosedHandCursor);
     }
     if (d->drag == Private::Drag::Pan) return d->panTree(d->grabOffset - at);
     d->cut = QLineF(d->pressAt, at);

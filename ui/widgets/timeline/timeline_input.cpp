@@ -4,7 +4,6 @@
 #include "ui/widgets/controls/scene_access.h"
 #include "ui/widgets/timeline/timeline_view.h"
 
-#include <QApplication>
 #include <QGestureEvent>
 #include <QMenu>
 #include <QMouseEvent>

@@ -63,9 +63,8 @@ private:
 
 }  // namespace
 
-TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
-    : Card(parent),
-      m_appearance(bench.appearance),
+TimelinePanel::TimelinePanel(const Workbench& bench)
+    : m_appearance(bench.appearance),
       m_row(new QWidget),
       m_more(new TimelineChip(bench.appearance, {}, false)),
       m_all(new TimelineChip(bench.appearance, {}, false)),

@@ -18,7 +18,7 @@ class TimelinePanel : public Card {
     Q_OBJECT
 
 public:
-    explicit TimelinePanel(const Workbench& bench, QWidget* parent = nullptr);
+    explicit TimelinePanel(const Workbench& bench);
 
     TimelineView& view() { return *m_view; }
 

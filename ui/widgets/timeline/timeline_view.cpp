@@ -27,8 +27,7 @@ public:
         const double top = m_view.frame().overview.bottom();
         for (const ShapeGroup& g : scene().things)
             if (g.target && g.bounds.top() > top) all.push_back(&g);
-        std::stable_sort(all.begin(), all.end(),
-                         [](const ShapeGroup* a, const ShapeGroup* b) { return a->target.event < b->target.event; });
+        std::ranges::stable_sort(all, {}, [](const ShapeGroup* g) { return g->target.event; });
         all.erase(std::unique(all.begin(), all.end(),
                               [](const ShapeGroup* a, const ShapeGroup* b) { return a->target == b->target; }),
                   all.end());
