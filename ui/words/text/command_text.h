@@ -17,7 +17,7 @@ struct CommandText {
 inline QString commandServersText(const std::vector<ServerId>& servers, const MyIds& ids) {
     QStringList out;
     for (const ServerId s : servers) out << actorText(s, ids);
-    return out.join(CommandText::tr(", ", "between the names of servers"));
+    return listText(out);
 }
 
 inline QString clientRangeText(ClientId first, ClientId last) {

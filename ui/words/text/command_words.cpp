@@ -14,7 +14,6 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QStringList>
 
@@ -96,6 +95,39 @@ QString patternOfFault(FaultKind kind) {
         case FaultKind::ExpireAfter: return CommandText::tr("The session was set to expire after the reply to %1.");
     }
     return {};
+}
+
+QString patternOfCall(const Request& r) {
+    switch (r.op()) {
+        case OpCode::Create:
+            if (isSequential(r.mode()))
+                return isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2 (ephemeral, sequential).")
+                                             : CommandText::tr("%1 asks to create %2 (sequential).");
+            return isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2 (ephemeral).")
+                                         : CommandText::tr("%1 asks to create %2.");
+        case OpCode::SetData:
+            return expectedVersion(r) == -1 ? CommandText::tr("%1 asks to set %2 to “%3”.")
+                                            : CommandText::tr("%1 asks to set %2 to “%3” if its version is %4.");
+        case OpCode::Delete:
+            return expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.")
+                                            : CommandText::tr("%1 asks to delete %2 if its version is %4.");
+        case OpCode::GetData:
+            return r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2.");
+        case OpCode::Exists:
+            return r.watch() ? CommandText::tr("%1 checks whether %2 exists and sets a watch.")
+                             : CommandText::tr("%1 checks whether %2 exists.");
+        case OpCode::Sync: return CommandText::tr("%1 sends a sync request.");
+        case OpCode::Auth: return CommandText::tr("%1 sends its credentials.");
+        case OpCode::GetChildren:
+        case OpCode::GetChildren2:
+            return r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.")
+                             : CommandText::tr("%1 lists the children of %2.");
+        case OpCode::AddWatch:
+            return r.as<ops::AddWatch>()->mode == WatchMode::Persistent
+                       ? CommandText::tr("%1 sets a persistent watch on %2.")
+                       : CommandText::tr("%1 sets a persistent watch on %2 and everything below it.");
+        default: return r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 on %2.");
+    }
 }
 
 struct Sentence {
@@ -304,74 +336,32 @@ struct Sentence {
         return CommandText::tr("Each of %1's callbacks was set to take %2.")
             .arg(actorText(c.client), durationText(c.takes));
     }
-    QStringList namesOfRanks(const std::string& numbers) const {
+    QString namesOfRanks(const std::string& numbers) const {
         QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
         for (QString& name : names) name = actorText(ServerId{name.toInt()}, ids);
-        return names;
+        return listText(names);
     }
     QString reconfigWords(const QString& who, const ops::Reconfig& r) const {
-        const auto servers = [this](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
         if (const std::size_t colon = r.joining.find(':');
             r.byNumbers && r.leaving.empty() && colon != std::string::npos && r.joining.find(',') == std::string::npos)
-            return CommandText::tr("%1 asks to add %2 as an observer.").arg(who, servers(r.joining.substr(0, colon)));
+            return CommandText::tr("%1 asks to add %2 as an observer.")
+                .arg(who, namesOfRanks(r.joining.substr(0, colon)));
         if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos)
             return CommandText::tr("%1 asks to change the membership of the ensemble.").arg(who);
         return r.leaving.empty()
-                   ? CommandText::tr("%1 asks to add %2 to the ensemble.").arg(who, servers(r.joining))
-                   : CommandText::tr("%1 asks to remove %2 from the ensemble.").arg(who, servers(r.leaving));
+                   ? CommandText::tr("%1 asks to add %2 to the ensemble.").arg(who, namesOfRanks(r.joining))
+                   : CommandText::tr("%1 asks to remove %2 from the ensemble.").arg(who, namesOfRanks(r.leaving));
     }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
         const QStringList words{actorText(c.client), znodeOf(r), QString::fromStdString(r.data()),
                                 QString::number(expectedVersion(r)),
                                 operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
-        switch (r.op()) {
-            case OpCode::Create:
-                if (isSequential(r.mode()))
-                    return filled(isEphemeral(r.mode())
-                                      ? CommandText::tr("%1 asks to create %2 (ephemeral, sequential).")
-                                      : CommandText::tr("%1 asks to create %2 (sequential)."),
-                                  words);
-                return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2 (ephemeral).")
-                                                    : CommandText::tr("%1 asks to create %2."),
-                              words);
-            case OpCode::SetData:
-                return filled(expectedVersion(r) == -1
-                                  ? CommandText::tr("%1 asks to set %2 to “%3”.")
-                                  : CommandText::tr("%1 asks to set %2 to “%3” if its version is %4."),
-                              words);
-            case OpCode::Delete:
-                return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.")
-                                                       : CommandText::tr("%1 asks to delete %2 if its version is %4."),
-                              words);
-            case OpCode::GetData:
-                return filled(
-                    r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."),
-                    words);
-            case OpCode::Exists:
-                return filled(r.watch() ? CommandText::tr("%1 checks whether %2 exists and sets a watch.")
-                                        : CommandText::tr("%1 checks whether %2 exists."),
-                              words);
-            case OpCode::Sync: return filled(CommandText::tr("%1 sends a sync request."), words);
-            case OpCode::Auth: return filled(CommandText::tr("%1 sends its credentials."), words);
-            case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
-            case OpCode::GetChildren:
-            case OpCode::GetChildren2:
-                return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.")
-                                        : CommandText::tr("%1 lists the children of %2."),
-                              words);
-            case OpCode::AddWatch:
-                return filled(r.as<ops::AddWatch>()->mode == WatchMode::Persistent
-                                  ? CommandText::tr("%1 sets a persistent watch on %2.")
-                                  : CommandText::tr("%1 sets a persistent watch on %2 and everything below it."),
-                              words);
-            case OpCode::Multi: return multiWords(words.front(), r);
-            case OpCode::MultiRead:
-                return filled(CommandText::tr("%1 sends a multiRead request: %2."), {words.front(), partsOf(r)});
-            default:
-                return filled(
-                    r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 on %2."), words);
-        }
+        if (r.op() == OpCode::Reconfig) return reconfigWords(words.front(), *r.as<ops::Reconfig>());
+        if (r.op() == OpCode::Multi) return multiWords(words.front(), r);
+        if (r.op() == OpCode::MultiRead)
+            return filled(CommandText::tr("%1 sends a multiRead request: %2."), {words.front(), partsOf(r)});
+        return filled(patternOfCall(r), words);
     }
     QString operator()(const Demand& c) const {
         return sentenceWith(CommandText::tr("%1 must now recover within %2."),
@@ -403,7 +393,7 @@ QString partitionWords(const Partition& partition, const MyIds& ids) {
         const std::vector<ClientId> clients = partition.clientsOn(side);
         for (std::size_t i = 0; i < clients.size() && i <= kMostClientsNamed; ++i)
             members << (i < kMostClientsNamed ? actorText(clients[i]) : QString(QChar(0x2026)));
-        sides << members.join(CommandText::tr(", ", "between the names of servers"));
+        sides << listText(members);
     }
     return sides.join(QStringLiteral(" | "));
 }

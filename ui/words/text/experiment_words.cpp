@@ -26,9 +26,9 @@ LabelWorth labelWorthOf(const SpanAction& action) {
     const Command& command = *action.command;
     if (action.mark.role == CommandRole::Fault || isOneOf<CloseClient>(command)) return LabelWorth::Fault;
     if (isOneOf<StartRecipe, AddServer>(command)) return LabelWorth::Recipe;
-    if (const auto* call = std::get_if<ClientCall>(&command); call && call->request.op() == OpCode::Reconfig)
-        return LabelWorth::Recipe;
-    if (const auto* call = std::get_if<ClientCall>(&command); call && call->request.watch()) return LabelWorth::Watch;
+    const auto* call = std::get_if<ClientCall>(&command);
+    if (call && call->request.op() == OpCode::Reconfig) return LabelWorth::Recipe;
+    if (call && call->request.watch()) return LabelWorth::Watch;
     return isOneOf<ConnectClient>(command) ? LabelWorth::Connect : LabelWorth::Plain;
 }
 
