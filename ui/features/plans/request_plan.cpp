@@ -222,15 +222,12 @@ RequestPlan RequestPlanner::race(const std::string& path, std::int32_t version) 
     return {{m_connects, m_creates}, signedWrite(first), signedWrite(second)};
 }
 
-RequestPlan RequestPlanner::read(const std::string& path) {
-    const ClientId by = actingClient();
-    return {{m_connects}, ClientCall{by, Request(OpCode::GetData, path)}};
-}
+RequestPlan RequestPlanner::read(const std::string& path) { return call(Request(OpCode::GetData, path)); }
 
 RequestPlan RequestPlanner::watch(const std::string& path) { return call(Request(OpCode::Exists, path, true)); }
 
 RequestPlan RequestPlanner::call(const Request& request) {
-    const ClientId by = request.watch() ? watcher(request.path()) : client({}, true);
+    const ClientId by = request.watch() ? watcher(request.path()) : actingClient();
     return {{m_connects}, ClientCall{by, request}};
 }
 

@@ -3,6 +3,7 @@
 
 #include "ui/features/plans/table_notation.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
@@ -33,12 +34,11 @@ QString badEntrySentence(const SituationProblem& problem) {
         case EpochZero:
             return SituationText::tr(
                        "%1 cannot have %2, because an ensemble's first writes are in epoch 1. Add 1 to every epoch.")
-                .arg(server, QString::fromStdString(toString(problem.zxid)));
+                .arg(server, zxidWord(problem.zxid));
         case ShortHex:
             return SituationText::
                 tr("%1's zxid reads as epoch 0 and counter %2, because the counter has eight hex digits. Did you mean %3?")
-                    .arg(server, QString::number(problem.zxid.counter()),
-                         QString::fromStdString(toString(problem.otherZxid)));
+                    .arg(server, QString::number(problem.zxid.counter()), zxidWord(problem.otherZxid));
         case EpochTooLarge: return SituationText::tr("%1's epoch can be at most %2.").arg(server, count);
         case TooManyOnDisk: return SituationText::tr("%1's disk can begin with at most %2 writes.").arg(server, count);
         case TooManyOfLeader:
@@ -93,9 +93,8 @@ QString keptWriteSentence(const TableNotation& notation, const StartingState& st
             return row.size() > 1 && row.back() > kept && std::ranges::count(row, kept) > 0;
         };
         if (std::ranges::any_of(state.ids(), statesIt)) continue;
-        const auto shown = [](Zxid zxid) { return QString::fromStdString(toString(zxid)); };
         return SituationText::tr("ZabLab assumes that %1 has %2 too. To leave that out, type %3 %4.")
-            .arg(rowName(id), shown(kept), shown(kept.previous()), shown(log.back()));
+            .arg(rowName(id), zxidWord(kept), zxidWord(kept.previous()), zxidWord(log.back()));
     }
     return {};
 }
@@ -106,7 +105,7 @@ QString problemSentence(const SituationProblem& problem, const EnsemblePlan& pla
     using enum SituationProblem::Kind;
     const bool showsOnlyCounters = TableNotation(plan).namesNoEpoch();
     const auto number = [showsOnlyCounters](Zxid zxid) {
-        return showsOnlyCounters ? QString::number(zxid.counter()) : QString::fromStdString(toString(zxid));
+        return showsOnlyCounters ? QString::number(zxid.counter()) : zxidWord(zxid);
     };
     const QString server = rowName(problem.server), other = rowName(problem.other);
     const QString zxid = number(problem.zxid), otherZxid = number(problem.otherZxid);
@@ -173,7 +172,7 @@ QStringList notationSentences(const EnsemblePlan& plan, const StartingState& sta
         if (log.size() != 1) continue;
         const QString entry = notation.lastOf(id), typed = plainEntry(plan.row(id).last);
         const Zxid read = log.front(), shown = read.counter() == 0 ? read : state.server(id).last();
-        const QString zxid = QString::fromStdString(toString(shown));
+        const QString zxid = zxidWord(shown);
         QString pattern = SituationText::tr("ZabLab shows your %1 as %2: epoch %3, counter %4.");
         if (notation.isVote(id))
             pattern = SituationText::tr(
