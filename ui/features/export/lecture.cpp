@@ -130,7 +130,7 @@ Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) 
         exportedRun.panels(range, {.results = Lecture::kMostResults}, chapter.hasAllResults);
     const Progress& progress = panels.front().still.progress;
     const RunPlace first = placeOf(panels.front().still);
-    const bool hasResults = std::ranges::any_of(panels, [](const Panel& panel) { return panel.number > 0; });
+    const bool hasResults = experimentsAmong(panels) > 0;
     const bool hasSteps = prelude == Prelude::WithSteps || isOfFile(progress.branch) || panels.size() == 1 ||
                           (hasResults && !isAtText(panels.front().still));
     chapter.isCut = panels.size() >= ExportedRun::kMostStops && panels.back().still.view->step != range.to.step;
@@ -209,16 +209,16 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
 
 /// The answer comes right after its title, and the steps that led to it follow.
 QString markdownOfResult(const Stop& stop) {
-    const auto paragraphs = [](const std::vector<Panel>& routine) {
+    const auto paragraphs = [](const QStringList& lines) {
         QString out;
-        for (const QString& line : linesOf(routine)) out += asMarkdownText(line) + QLatin1String("\n\n");
+        for (const QString& line : lines) out += asMarkdownText(line) + QLatin1String("\n\n");
         return out;
     };
-    QString out = QStringLiteral("### %1\n\n").arg(asMarkdownText(stop.heading())) + paragraphs(stop.before) +
+    QString out = QStringLiteral("### %1\n\n").arg(asMarkdownText(stop.heading())) + paragraphs(linesOf(stop.before)) +
                   QStringLiteral("**%1**\n\n").arg(asMarkdownText(closingSentenceOf(stop)));
-    for (const QString& answer : stop.otherTopics()) out += asMarkdownText(answer) + QLatin1String("\n\n");
+    out += paragraphs(stop.otherTopics());
     if (!stop.note().isEmpty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(stop.note()));
-    return out + markdownOfMoments(stop) + paragraphs(stop.after);
+    return out + markdownOfMoments(stop) + paragraphs(linesOf(stop.after));
 }
 
 QString markdownOfStop(const Stop& stop) {
@@ -296,7 +296,7 @@ QString Lecture::headingOf(const Chapter& chapter) const {
     if (chapter.isOfEarlierClass) return ExportText::tr("Earlier class: %1").arg(name);
     const BranchInfo& original = chapter.original ? *chapter.original : branch;
     if (original.leftAt != kNoEvent) return QStringLiteral("%1 (%2)").arg(name, branchOrigin(original));
-    const bool hasResults = std::ranges::any_of(chapter.stops, [](const Stop& stop) { return stop.number > 0; });
+    const bool hasResults = experimentsAmong(chapter.stops) > 0;
     if (hasResults && branch.name.empty() && !branch.deeds.empty())
         return &chapter == &chapters.front() ? QString() : ExportText::tr("On a new ensemble");
     return &chapter == &chapters.front() && name == title() ? QString() : name;
