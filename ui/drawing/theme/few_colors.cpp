@@ -2,6 +2,7 @@
 #include "ui/drawing/theme/few_colors.h"
 
 #include <algorithm>
+#include <functional>
 #include <vector>
 
 namespace zab {
@@ -40,15 +41,12 @@ QImage inFewColors(const QImage& full, int most) {
     std::vector<ColorShade*> used;
     for (ColorShade& shade : shades)
         if (shade.pixels > 0) used.push_back(&shade);
-    std::stable_sort(used.begin(), used.end(),
-                     [](const ColorShade* a, const ColorShade* b) { return a->pixels > b->pixels; });
+    std::ranges::stable_sort(used, std::greater(), &ColorShade::pixels);
     QList<QRgb> colors;
     for (ColorShade* shade : used) {
         if (colors.size() < most) colors << shade->color;
-        const auto nearer = [&](QRgb a, QRgb b) {
-            return shadeDistance(a, shade->color) < shadeDistance(b, shade->color);
-        };
-        shade->index = uchar(std::min_element(colors.cbegin(), colors.cend(), nearer) - colors.cbegin());
+        const auto distance = [&](QRgb color) { return shadeDistance(color, shade->color); };
+        shade->index = uchar(std::ranges::min_element(colors, {}, distance) - colors.begin());
     }
     QImage indexed(full.size(), QImage::Format_Indexed8);
     indexed.setColorTable(colors);

@@ -110,8 +110,7 @@ struct PhoneServer::Private {
         std::map<quint32, int> held;
         for (const auto& line : lines) ++held[line.second.peer];
         const auto rank = [&](const Line& line) { return std::tuple(-held[line.peer], line.asked, line.since); };
-        end(std::min_element(lines.begin(), lines.end(),
-                             [&](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); }));
+        end(std::ranges::min_element(lines, {}, [&](const auto& each) { return rank(each.second); }));
     }
 
     /// The library's own timeout begins again with every byte.
