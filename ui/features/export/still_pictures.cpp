@@ -4,7 +4,6 @@
 #include "engine/runs/playback/shown_result.h"
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/drawing/scene/stage_news.h"
-#include "ui/drawing/scene/text_fit.h"
 #include "ui/features/export/word_band.h"
 #include "ui/views/followed_path.h"
 #include "ui/views/motion/motion.h"

@@ -2,7 +2,6 @@
 // The voice Handout: key moments as sentences for a reader, who may have no picture beside them.
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/verdicts/replies.h"
-#include "engine/simulator/world/command.h"
 #include "ui/words/narration/key_moments.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/event_text.h"

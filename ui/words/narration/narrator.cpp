@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/narration/narrator.h"
 
-#include "engine/core/base/event_traits.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/questions/evidence.h"
-#include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 
