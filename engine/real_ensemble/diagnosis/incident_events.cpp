@@ -3,6 +3,7 @@
 
 #include "engine/core/base/split.h"
 #include "engine/real_ensemble/diagnosis/diagnosis_rules.h"
+#include "engine/real_ensemble/incident/steps.h"
 
 #include <algorithm>
 
@@ -14,10 +15,6 @@ constexpr WallTime kSameMomentMs = 2000;
 constexpr WallTime kTogetherMs = 250;
 constexpr std::size_t kMostLinesKept = 6;
 
-bool isLearning(const Interval& interval) {
-    return interval.role == Role::Following || interval.role == Role::Observing;
-}
-
 /// An excerpt may end, or have a gap, before the line that says that the learner serves.
 bool endsAttemptToJoin(const ServerHistory& server, const Interval& attempt, const Interval& next) {
     constexpr WallTime kLongestAttemptMs = WallTime{15} * 60'000;
@@ -28,7 +25,7 @@ bool endsAttemptToJoin(const ServerHistory& server, const Interval& attempt, con
 void addRoles(const ServerHistory& server, std::vector<IncidentEvent>& all) {
     const std::vector<Interval>& roles = server.intervals;
     // Some releases and log levels never log that a learner serves, so a missing line proves nothing there.
-    const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
+    const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearner(r.role) && r.servesFrom; });
     bool hasRun = false;
     for (std::size_t i = 0; i < roles.size(); ++i) {
         const Interval& role = roles[i];
@@ -47,7 +44,7 @@ void addRoles(const ServerHistory& server, std::vector<IncidentEvent>& all) {
             all.push_back(downEvent(server.id, role));
         }
         if (role.role == Role::Looking) add(IncidentEventKind::Looked);
-        if (!isLearning(role)) continue;
+        if (!isLearner(role.role)) continue;
         const bool failed = tellsServing && !role.servesFrom && i > 0 && roles[i - 1].role == Role::Looking &&
                             i + 1 < roles.size() && endsAttemptToJoin(server, role, roles[i + 1]);
         add(failed ? IncidentEventKind::FailedToJoin : IncidentEventKind::Followed);
@@ -118,7 +115,7 @@ IncidentEvent ofLostContact(const Incident& incident, const LostContact& lost) {
     const IncidentEventKind what = lost.isTimeout ? IncidentEventKind::LeaderTimedOut : IncidentEventKind::LeaderLost;
     IncidentEvent one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
     // A "GOODBYE" line does not show the timeout, so the other lines are cited first.
-    const auto isGoodbye = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
+    const auto isGoodbye = [](const LineRef& line) { return line && mentions(line->text, "GOODBYE"); };
     if (lost.isTimeout) std::ranges::stable_sort(one.evidence.lines, {}, isGoodbye);
     return one;
 }
@@ -140,8 +137,7 @@ void addFreeze(const Incident& incident, const Pause& pause, std::vector<Inciden
 void addSymptoms(const Incident& incident, std::vector<IncidentEvent>& all) {
     for (const Pause& pause : incident.paused) addFreeze(incident, pause, all);
     for (const LostContact& lost : incident.lostContacts) {
-        const bool hadNoContact = lost.reason.find("Failed connect") != std::string::npos ||
-                                  lost.reason.find("ConnectException") != std::string::npos;
+        const bool hadNoContact = mentions(lost.reason, "Failed connect") || mentions(lost.reason, "ConnectException");
         if (!hadNoContact) all.push_back(ofLostContact(incident, lost));
     }
     for (const SlowFsync& f : incident.slowFsyncs)
@@ -281,8 +277,7 @@ std::vector<IncidentEvent> incidentEventsOf(const Incident& incident) {
 
 std::span<const IncidentEvent> incidentEventsBetween(const std::vector<IncidentEvent>& all, WallTime from,
                                                      WallTime to) {
-    const auto first = std::ranges::lower_bound(all, from, {}, &IncidentEvent::at);
-    return {first, std::ranges::upper_bound(first, all.end(), to, {}, &IncidentEvent::at)};
+    return itemsBetween(all, &IncidentEvent::at, from, to);
 }
 
 Evidence bothOf(const Evidence& first, const Evidence& second) {

@@ -8,9 +8,8 @@ namespace zab::real {
 namespace {
 
 /// Returns the server's interval as a learner that contains `at` or ended just before.
-template <class History>
-auto* learnerIntervalAt(History& server, WallTime at) {
-    auto* interval = intervalAt(server, at);
+const Interval* learnerIntervalAt(const ServerHistory& server, WallTime at) {
+    const Interval* interval = intervalAt(server, at);
     for (int steps = 0; interval && !isLearner(interval->role); ++steps)
         interval = steps < 2 && interval != server.intervals.data() && interval->from >= at - kJitterMs ? interval - 1
                                                                                                         : nullptr;

@@ -15,7 +15,6 @@ namespace {
 /// A version-2 folder. A server has two if its dataLogDir differs from its dataDir.
 struct Folder {
     Directory content;
-    QString base;  ///< the folder that holds it, as an absolute path
     std::optional<MyId> numberInName;
 };
 
@@ -72,8 +71,7 @@ Folder readFolder(const std::string& path, Members& members, Reading& reading) {
     listFiles(path, content, reading);
     content.currentEpoch = std::min<Epoch>(numberIn(path + "/currentEpoch").value_or(0), INT32_MAX);
     const QString above = QDir::cleanPath(QString::fromStdString(path + "/.."));
-    folder.base = QDir::cleanPath(QDir(above).absolutePath());
-    folder.numberInName = numberInName(folder.base);
+    folder.numberInName = numberInName(QDir::cleanPath(QDir(above).absolutePath()));
     const std::string base = above.toStdString();
     if (const auto id = numberIn(base + "/myid")) {
         content.server = *id;

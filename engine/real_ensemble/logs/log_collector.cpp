@@ -246,9 +246,7 @@ void LogCollector::addTraceLine(Source& source, const LogLine& line) {
 }
 
 void LogCollector::addJsonTrace(Source& source, const LogLine& line) {
-    for (std::string_view trace = line.trace; !trace.empty();) {
-        const std::string_view text = trace.substr(0, trace.find('\n'));
-        trace.remove_prefix(std::min(text.size() + 1, trace.size()));
+    for (const std::string_view text : splitAt('\n', line.trace)) {
         if (text.empty()) continue;
         if (!source.record.isOpen()) {
             source.record.begin(line, m_lineNumber, OpenRecord::Source::Server);

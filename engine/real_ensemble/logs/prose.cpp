@@ -18,9 +18,8 @@ constexpr std::string_view kConversationWords[] = {
 
 bool isConversation(std::string_view word) {
     while (!word.empty() && !scan::isLetter(word.back())) word.remove_suffix(1);
-    const auto lower = [](char c) { return scan::isUpper(c) ? static_cast<char>(c - 'A' + 'a') : c; };
     return std::ranges::any_of(kConversationWords,
-                               [&](std::string_view known) { return std::ranges::equal(word, known, {}, lower); });
+                               [&](std::string_view known) { return std::ranges::equal(word, known, {}, lowerCase); });
 }
 
 /// A program gives an exception's package, or ends a clause with its name.
