@@ -132,11 +132,8 @@ void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes) {
     if (known.empty()) return;
     const bool isFault = std::ranges::any_of(known, [](auto& one) { return one.problem->known->harm != Harm::None; });
     std::erase_if(causes, [isFault](const Diagnosis& one) {
-        const bool showsTrouble = one.cause == Cause::Unexplained || one.cause == Cause::ElectionOnly;
-        if (one.cause == Cause::OnlyQuotes || (showsTrouble && !isFault)) return false;
-        return reachOf(one.cause) == Reach::Nothing || (isFault && reachOf(one.cause) == Reach::Health);
+        return isFault ? reachOf(one.cause) >= Reach::Health : one.cause == Cause::TooLittle;
     });
-    if (isFault) std::erase_if(causes, [](const Diagnosis& one) { return one.cause == Cause::OnlyQuotes; });
     std::erase_if(causes, [&](const Diagnosis& one) { return isCoveredBy(known, one, incident); });
     for (Diagnosis& one : causes) one.isExplained = isFault && reachOf(one.cause) == Reach::Symptom;
     for (Diagnosis& one : known) {
