@@ -7,6 +7,10 @@
 namespace zab::real {
 namespace {
 
+constexpr const char* kGetDataFromLeader = QT_TRANSLATE_NOOP(
+    "Incident",
+    "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything.");
+
 constexpr KnownProblem kStorageProblems[] = {
     {.id = "data-permission",
      .harm = Harm::Stops,
@@ -84,9 +88,7 @@ constexpr KnownProblem kStorageProblems[] = {
      .signs = "Unreasonable length = -|length = - & Unreasonable length & @loading & !@quorum",
      .cause = QT_TRANSLATE_NOOP(
          "Incident", "%1 could not load a stored record, because its length is negative, so the file is damaged."),
-     .nextStep = QT_TRANSLATE_NOOP(
-         "Incident",
-         "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything."),
+     .nextStep = kGetDataFromLeader,
      .lesson = "scenarios/damaged-disks"},
     {.id = "epoch-behind-data",
      .harm = Harm::Stops,
@@ -100,17 +102,13 @@ constexpr KnownProblem kStorageProblems[] = {
      .harm = Harm::Stops,
      .signs = "currentEpoch|acceptedEpoch & IOException: Found ",
      .cause = QT_TRANSLATE_NOOP("Incident", "%1 could not start, because an epoch file is empty or holds no number."),
-     .nextStep = QT_TRANSLATE_NOOP(
-         "Incident",
-         "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything.")},
+     .nextStep = kGetDataFromLeader},
     {.id = "checksum",
      .harm = Harm::Stops,
      .signs = "CRC check failed|CRC corruption|invalid magic number|mismatching magic headers & "
               "!problem reading snap file",
      .cause = QT_TRANSLATE_NOOP("Incident", "%1 found a transaction log or a snapshot damaged."),
-     .nextStep = QT_TRANSLATE_NOOP(
-         "Incident",
-         "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything."),
+     .nextStep = kGetDataFromLeader,
      .lesson = "scenarios/damaged-disks"},
     {.id = "log-cut-short",
      .harm = Harm::Stops,
@@ -129,9 +127,7 @@ constexpr KnownProblem kStorageProblems[] = {
               "Committed proposal cached out of order & @loading",
      .cause = QT_TRANSLATE_NOOP(
          "Incident", "%1 could not start, because its snapshot and its transaction logs do not fit together."),
-     .nextStep = QT_TRANSLATE_NOOP(
-         "Incident",
-         "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything."),
+     .nextStep = kGetDataFromLeader,
      .lesson = "scenarios/damaged-disks"},
     {.id = "commit-out-of-order",
      .harm = Harm::Stops,

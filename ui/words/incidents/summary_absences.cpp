@@ -103,8 +103,7 @@ std::vector<SummaryLine> longestAbsences(const Incident& incident) {
         findings.push_back({text, one.evidence, one.from});
     }
     if (all.size() > kMostTold)
-        findings.push_back(
-            {moreCasesText(std::ssize(all) - std::ssize(findings)), {Certainty::Inferred}, {}, {}, true});
+        findings.push_back(detailFinding(moreCasesText(std::ssize(all) - std::ssize(findings)), Certainty::Inferred));
     return findings;
 }
 

@@ -18,36 +18,40 @@ struct CauseWords {
     const char* doubt;  ///< what the logs cannot tell apart, and where to look next
 };
 
+constexpr const char* kDoubtAboutFreeze = QT_TRANSLATE_NOOP(
+    "Incident",
+    "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.");
+constexpr const char* kDoubtAboutCrash = QT_TRANSLATE_NOOP(
+    "Incident", "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.");
+constexpr const char* kDoubtAboutSeveralCrashes = QT_TRANSLATE_NOOP(
+    "Incident",
+    "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.");
+constexpr const char* kDoubtAboutDisk = QT_TRANSLATE_NOOP(
+    "Incident",
+    "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.");
+constexpr const char* kDoubtAboutSilence = QT_TRANSLATE_NOOP(
+    "Incident", "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.");
+constexpr const char* kDoubtAboutHealth = QT_TRANSLATE_NOOP(
+    "Incident", "Slow requests and faults in clients would look the same, because servers rarely log them.");
+
 constexpr CauseWords kCauseWords[] = {
     {Cause::LeaderFrozen, "scenarios/frozen-leader",
      QT_TRANSLATE_NOOP(
          "Incident",
          "The leader, %1, seems to have been frozen for %3. A frozen process keeps its connections open, so followers have to wait for a timeout (tickTime × syncLimit)."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
+     kDoubtAboutFreeze},
     {Cause::AllDown, "questions/power-cut",
-     QT_TRANSLATE_NOOP("Incident", "All voting servers (%1) were down at the same time."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
+     QT_TRANSLATE_NOOP("Incident", "All voting servers (%1) were down at the same time."), kDoubtAboutSeveralCrashes},
     {Cause::FollowersFirst, "",
      QT_TRANSLATE_NOOP(
          "Incident",
          "%1 went down, and then the leader did too. In between, the leader could log writes but not commit them."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
+     kDoubtAboutSeveralCrashes},
     {Cause::SeveralDown, "questions/leader-fails",
      QT_TRANSLATE_NOOP("Incident", "%1 went down, including the leader. The logs do not show which was first."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
+     kDoubtAboutSeveralCrashes},
     {Cause::LeaderDown, "questions/leader-fails",
-     QT_TRANSLATE_NOOP("Incident", "The leader, %1, crashed or was stopped."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, crashed or was stopped."), kDoubtAboutCrash},
     {Cause::LeaderHostDown, "questions/leader-fails",
      QT_TRANSLATE_NOOP("Incident", "The leader, %1, went down without closing its connections, as when a host fails."),
      QT_TRANSLATE_NOOP(
@@ -62,9 +66,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "Slow disks on %1: an fsync took %2. A server cannot acknowledge a write before its fsync ends, so the leader lost its quorum."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
+     kDoubtAboutDisk},
     {Cause::LeaderResigned, "", QT_TRANSLATE_NOOP("Incident", "The leader, %1, stepped down on its own."),
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -143,22 +145,15 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::SessionsCutOff, "lessons/13-sessions",
      QT_TRANSLATE_NOOP("Incident",
                        "%1 lost contact with the leader, so it could not keep its clients' sessions alive."),
-     QT_TRANSLATE_NOOP("Incident",
-                       "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.")},
+     kDoubtAboutSilence},
     {Cause::SlowDisk, "lessons/05-majority-of-disks",
      QT_TRANSLATE_NOOP("Incident",
                        "A slow disk on %1: an fsync took %2. Writes wait only if a quorum needs that disk."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
+     kDoubtAboutDisk},
     {Cause::LearnerFrozen, "", QT_TRANSLATE_NOOP("Incident", "%1 seems to have been frozen for %3."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
+     kDoubtAboutFreeze},
     {Cause::LearnerDown, "", QT_TRANSLATE_NOOP("Incident", "%1 seems to have crashed or been stopped."),
-     QT_TRANSLATE_NOOP(
-         "Incident",
-         "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
+     kDoubtAboutCrash},
     {Cause::LearnerAbsent, "",
      QT_TRANSLATE_NOOP("Incident", "Nothing listened on the election port of %1 during this time."),
      QT_TRANSLATE_NOOP(
@@ -166,8 +161,7 @@ constexpr CauseWords kCauseWords[] = {
          "A server that is not running, a wrong address in zoo.cfg, and a firewall that rejects connections all look the same.")},
     {Cause::LearnerDropped, "",
      QT_TRANSLATE_NOOP("Incident", "The leader had no contact with %1 until a timeout ended the connection."),
-     QT_TRANSLATE_NOOP("Incident",
-                       "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.")},
+     kDoubtAboutSilence},
     {Cause::LearnerLost, "", QT_TRANSLATE_NOOP("Incident", "The leader lost its connection to %1."),
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -182,11 +176,8 @@ constexpr CauseWords kCauseWords[] = {
      nullptr},
     {Cause::ColdStart, "lessons/01-largest-id",
      QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs. The servers started and elected %1."),
-     QT_TRANSLATE_NOOP("Incident",
-                       "Slow requests and faults in clients would look the same, because servers rarely log them.")},
-    {Cause::NothingWrong, "", QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs."),
-     QT_TRANSLATE_NOOP("Incident",
-                       "Slow requests and faults in clients would look the same, because servers rarely log them.")},
+     kDoubtAboutHealth},
+    {Cause::NothingWrong, "", QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs."), kDoubtAboutHealth},
     {Cause::TooLittle, "",
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -322,14 +313,10 @@ void addCause(const Incident& incident, const Diagnosis& found, std::size_t most
     if (basis.lines.empty() && found.outage) basis.lines = found.outage->begin.lines;
     findings.push_back({causeSentence(incident, found, filledText(words.text, values)), basis,
                         found.clues.empty() && !found.outage ? std::nullopt : std::optional(found.from), words.lesson});
-    if (words.doubt && !found.isExplained) findings.push_back({filledText(words.doubt, values), {}, {}, {}, true});
+    if (words.doubt && !found.isExplained) findings.push_back(detailFinding(filledText(words.doubt, values)));
     if (const QStringList hosts = hostsOfLearners(found); !hosts.isEmpty())
-        findings.push_back(
-            {QCoreApplication::translate("Incident", "The cited lines name its address: %1.").arg(listText(hosts)),
-             {},
-             {},
-             {},
-             true});
+        findings.push_back(detailFinding(
+            QCoreApplication::translate("Incident", "The cited lines name its address: %1.").arg(listText(hosts))));
     findings.insert(findings.end(), clues.begin(), clues.end());
 }
 
@@ -354,13 +341,8 @@ SummarySection causeSection(const Incident& incident, const std::vector<Diagnosi
     const auto isServers = [](const FoundProblem& found) { return !found.isClients; };
     if (incident.counts.client > 0 && incident.counts.zooKeeper == 0 &&
         std::ranges::none_of(incident.problems, isServers)) {
-        section.findings.push_back(
-            {QCoreApplication::translate("Incident",
-                                         "This is a client's log, so it does not show what the servers did."),
-             {},
-             {},
-             {},
-             true});
+        section.findings.push_back(detailFinding(QCoreApplication::translate(
+            "Incident", "This is a client's log, so it does not show what the servers did.")));
     }
     if (rest > 0) {
         section.findings.push_back(

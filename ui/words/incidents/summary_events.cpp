@@ -19,11 +19,14 @@ struct EventWords {
     /// %8 the duration with "about" or "at least"
     const char* text;
     const char* withoutPeer = nullptr;
+    const char* withNumber = nullptr;  ///< replaces `text` if the event's `number` is above 0
 };
 
 constexpr EventWords kEventWords[] = {
-    {IncidentEventKind::Started, 1, "scenarios/start-one-by-one", QT_TRANSLATE_NOOP("Incident", "%1 started.")},
-    {IncidentEventKind::WentDown, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 went down.")},
+    {IncidentEventKind::Started, 1, "scenarios/start-one-by-one", QT_TRANSLATE_NOOP("Incident", "%1 started."), nullptr,
+     QT_TRANSLATE_NOOP("Incident", "%1 started again.")},
+    {IncidentEventKind::WentDown, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 went down."), nullptr,
+     QT_TRANSLATE_NOOP("Incident", "%1 went down at some point in the next %3.")},
     {IncidentEventKind::WasDown, 1, "",
      QT_TRANSLATE_NOOP("Incident", "Connections to %1 were refused, as if no server ran there.")},
     {IncidentEventKind::Froze, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 was frozen for %8.")},
@@ -53,13 +56,19 @@ constexpr EventWords kEventWords[] = {
     {IncidentEventKind::Elected, 0, "lessons/02-newest-history", QT_TRANSLATE_NOOP("Incident", "%1 won an election.")},
     {IncidentEventKind::Established, 0, "lessons/02-newest-history",
      QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6.")},
-    {IncidentEventKind::WasLeading, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 was already the leader.")},
+    {IncidentEventKind::WasLeading, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 was already the leader."), nullptr,
+     QT_TRANSLATE_NOOP("Incident", "%1 acted as the leader.")},
     {IncidentEventKind::GotDiff, 3, "scenarios/short-absence-diff",
-     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by DIFF (only missing transactions, if any).")},
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by DIFF (only missing transactions, if any)."), nullptr,
+     QT_TRANSLATE_NOOP("Incident", "%1 began to synchronize with %2 by DIFF (only missing transactions, if any).")},
     {IncidentEventKind::GotSnap, 2, "scenarios/far-behind-snapshot",
-     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by SNAP (a copy of the whole tree).")},
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by SNAP (a copy of the whole tree)."), nullptr,
+     QT_TRANSLATE_NOOP("Incident", "%1 began to synchronize with %2 by SNAP (a copy of the whole tree).")},
     {IncidentEventKind::GotTrunc, 0, "scenarios/old-leader-truncated",
-     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by TRUNC (dropping transactions that %2 did not have).")},
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by TRUNC (dropping transactions that %2 did not have)."),
+     nullptr,
+     QT_TRANSLATE_NOOP("Incident",
+                       "%1 began to synchronize with %2 by TRUNC (dropping transactions that %2 did not have).")},
     {IncidentEventKind::SlowFsync, 0, "lessons/05-majority-of-disks",
      QT_TRANSLATE_NOOP("Incident", "%1 began an fsync of the transaction log that took %3.")},
     {IncidentEventKind::Trouble, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 reported an error: \"%4\".")},
@@ -79,20 +88,7 @@ const EventWords& eventWordsOf(IncidentEventKind what) {
 const char* eventTextOf(const IncidentEvent& one) {
     const EventWords& words = eventWordsOf(one.what);
     if (one.peer == kNoServer && words.withoutPeer) return words.withoutPeer;
-    if (one.what == IncidentEventKind::Started && one.number > 0)
-        return QT_TRANSLATE_NOOP("Incident", "%1 started again.");
-    if (one.what == IncidentEventKind::GotDiff && one.number > 0)
-        return QT_TRANSLATE_NOOP("Incident",
-                                 "%1 began to synchronize with %2 by DIFF (only missing transactions, if any).");
-    if (one.what == IncidentEventKind::GotSnap && one.number > 0)
-        return QT_TRANSLATE_NOOP("Incident", "%1 began to synchronize with %2 by SNAP (a copy of the whole tree).");
-    if (one.what == IncidentEventKind::GotTrunc && one.number > 0)
-        return QT_TRANSLATE_NOOP(
-            "Incident", "%1 began to synchronize with %2 by TRUNC (dropping transactions that %2 did not have).");
-    if (one.what == IncidentEventKind::WasLeading && one.number > 0)
-        return QT_TRANSLATE_NOOP("Incident", "%1 acted as the leader.");
-    if (one.what == IncidentEventKind::WentDown && one.number > 0)
-        return QT_TRANSLATE_NOOP("Incident", "%1 went down at some point in the next %3.");
+    if (one.number > 0 && words.withNumber) return words.withNumber;
     if (one.what == IncidentEventKind::Established && one.epoch == 0)
         return QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader.");
     if (one.what == IncidentEventKind::Established && one.number >= 2000)

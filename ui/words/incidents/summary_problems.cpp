@@ -50,7 +50,7 @@ std::vector<SummaryLine> problemFindings(const Incident& incident, const Diagnos
                     .arg(QString::fromStdString(std::string(known.setting)));
     std::vector<SummaryLine> findings{
         {problemSentences(incident, cause), inferredFrom(found.evidence), found.from, known.lesson},
-        {paragraphText(next), {Certainty::Inferred}, {}, {}, true}};
+        detailFinding(paragraphText(next), Certainty::Inferred)};
     if (!found.quotes.empty()) findings.push_back({recordQuote(found), found.evidence, found.from, {}, true, true});
     return findings;
 }

@@ -25,7 +25,7 @@ bool isVague(std::pair<WallTime, WallTime> bounds) {
 
 /// "about 10.6 s", or "2.0 s to 6.2 s".
 QString lengthText(WallTime likely, std::pair<WallTime, WallTime> bounds) {
-    if (!isVague(bounds)) return QCoreApplication::translate("Incident", "about %1").arg(spanText(likely));
+    if (!isVague(bounds)) return roughSpanText(likely, false);
     if (bounds.first <= 0) return QCoreApplication::translate("Incident", "at most %1").arg(spanText(bounds.second));
     return QCoreApplication::translate("Incident", "between %1 and %2")
         .arg(spanText(bounds.first), spanText(bounds.second));
@@ -54,24 +54,23 @@ const char* outageSentence(const LeaderlessPeriod& outage) {
 }
 
 SummaryLine outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
-    QString text = filledText(outageSentence(outage),
-                              {lengthText(outage.to - outage.from, boundsOf(outage)), momentText(incident, outage.from),
-                               momentText(incident, outage.to), serversText(incident, outage.onlyFor)});
+    QStringList sentences{
+        filledText(outageSentence(outage),
+                   {lengthText(outage.to - outage.from, boundsOf(outage)), momentText(incident, outage.from),
+                    momentText(incident, outage.to), serversText(incident, outage.onlyFor)})};
     if (!outage.onlyFor.empty() && outage.begin.certainty != Certainty::Unknown)
-        text = paragraphText(
-            {text, QCoreApplication::translate("Incident", "It is unknown whether the other servers had one.")});
+        sentences << QCoreApplication::translate("Incident", "It is unknown whether the other servers had one.");
     if (outage.before != kNoServer && outage.before == outage.after && !outage.isUpperBound) {
-        text = paragraphText({text, filledText(QT_TRANSLATE_NOOP("Incident", "%1 was reelected."),
-                                               {serversText(incident, {outage.after})})});
+        sentences << filledText(QT_TRANSLATE_NOOP("Incident", "%1 was reelected."),
+                                {serversText(incident, {outage.after})});
     } else if (outage.before != kNoServer && outage.after != kNoServer && outage.before != outage.after) {
-        text = paragraphText(
-            {text, filledText(QT_TRANSLATE_NOOP("Incident", "%1 led before, and %2 after."),
-                              {serversText(incident, {outage.before}), serversText(incident, {outage.after})})});
+        sentences << filledText(QT_TRANSLATE_NOOP("Incident", "%1 led before, and %2 after."),
+                                {serversText(incident, {outage.before}), serversText(incident, {outage.after})});
     }
     Evidence evidence = bothOf(outage.begin, outage.end);
     if (outage.begin.certainty != Certainty::Unknown)
         evidence.certainty = std::min(evidence.certainty, Certainty::Inferred);
-    return {text, evidence, outage.from,
+    return {paragraphText(sentences), evidence, outage.from,
             outage.before == kNoServer || !outage.isShown() ? "" : "questions/leader-fails"};
 }
 
@@ -131,7 +130,7 @@ void addMissingVoters(const Incident& incident, std::vector<SummaryLine>& findin
     if (missing.empty() || incident.counts.zooKeeper == 0) return;
     const QString text =
         QCoreApplication::translate("Incident", "Without the log of %1, the times and the cause may be far off.");
-    findings.push_back({text.arg(serversText(incident, missing)), {}, {}, {}, true});
+    findings.push_back(detailFinding(text.arg(serversText(incident, missing))));
 }
 
 void addConsequences(const Incident& incident, const Diagnosis& found, std::vector<SummaryLine>& findings) {
@@ -248,7 +247,7 @@ void addStored(const StoredHistory& stored, std::vector<SummaryLine>& findings) 
     if (undecided == 0) return;
     const QString doubt =
         QCoreApplication::translate("Incident", "For %1 of them, nothing shows whether a quorum committed them.");
-    findings.push_back({doubt.arg(undecided), {}, {}, {}, true});
+    findings.push_back(detailFinding(doubt.arg(undecided)));
 }
 
 }  // namespace
@@ -262,8 +261,7 @@ SummarySection resultSection(const Incident& incident, const std::vector<Diagnos
     std::vector<SummaryLine>& findings = section.findings;
     const auto addRest = [&](std::size_t all) {
         if (all <= kMostResultsOfAKind) return;
-        findings.push_back(
-            {moreCasesText(std::int64_t(all - kMostResultsOfAKind)), {Certainty::Inferred}, {}, {}, true});
+        findings.push_back(detailFinding(moreCasesText(std::int64_t(all - kMostResultsOfAKind)), Certainty::Inferred));
     };
     addOutages(incident, findings);
     addMissingVoters(incident, findings);

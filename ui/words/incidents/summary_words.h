@@ -28,6 +28,10 @@ QString inputText(const std::string& text, qsizetype most = 160);
 /// Translates a text of the context "Incident". Unlike with QString::arg(), it need not use every value.
 QString filledText(const char* text, const QStringList& values, int count = -1);
 
+/// A remark on the finding before it, which cites no lines.
+inline SummaryLine detailFinding(const QString& text, Certainty certainty = Certainty::Unknown) {
+    return {.text = text, .evidence = {certainty}, .isDetail = true};
+}
 /// The cause must have a problem.
 std::vector<SummaryLine> problemFindings(const Incident& incident, const Diagnosis& cause);
 /// The time, and one or two sentences.
