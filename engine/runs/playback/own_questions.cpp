@@ -166,11 +166,7 @@ std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, co
     return OwnQuestionReader(spans, trace, branch).read();
 }
 
-bool isForecast(const Clause& clause) {
-    using enum ClauseId;
-    constexpr std::array kIds{SlowerByDisk, SlowerByLink, NoSlower, QuorumIsSlow, Faster};
-    return std::ranges::count(kIds, clause.id) > 0;
-}
+bool isForecast(const Clause& clause) { return isAboutSpeed(clause.id); }
 
 std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch) {
     std::vector<StoredQuestion> questions;

@@ -2,9 +2,9 @@
 // Compares each tracked item with its state before the latest faults.
 #include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/simulator/verdicts/obstacle.h"
+#include "engine/simulator/verdicts/replies.h"
 #include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/simulator/verdicts/write_speed.h"
-#include "engine/zookeeper/ops/multi.h"
 #include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
@@ -194,7 +194,7 @@ private:
     /// A leader can lack a znode that nobody has deleted, such as one that another leader has committed.
     void addEndOfZnode(const ItemState& before) {
         const TxnRef deletion =
-            newestCommitted([&](const Txn& txn) { return txn.zxid > before.version && deletesZnode(bodyOf(txn)); });
+            newestCommitted([&](const Txn& txn) { return txn.zxid > before.version && deletes(txn, path()); });
         const Clause deleted = clauseOf(ZnodeDeleted, path());
         if (!deletion) {
             add(Topic::Znode, m_baseline.m_hasLostCommit ? clauseOf(ZnodeLost, path())
@@ -273,13 +273,6 @@ private:
     TxnRef closingOf(SessionId id) const {
         return newestCommitted(
             [id](const Txn& txn) { return txn.session == id && bodyOf(txn).as<ops::CloseSessionTxn>(); });
-    }
-    bool deletesZnode(const TxnBody& body) const {
-        if (body.error() != ErrorCode::Ok) return false;
-        if (const auto* close = body.as<ops::CloseSessionTxn>()) return std::ranges::count(close->paths, path()) > 0;
-        if (const auto* multi = body.as<ops::MultiTxn>())
-            return std::ranges::any_of(multi->parts, [this](const TxnBody& part) { return deletesZnode(part); });
-        return (body.op() == OpCode::Delete || body.op() == OpCode::DeleteContainer) && body.path() == path();
     }
 
     /// With different zoo.cfg files, the leader can lack a session that another leader has opened and nobody has ended.
