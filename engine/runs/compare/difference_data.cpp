@@ -85,17 +85,15 @@ std::uint64_t printOfCell(const World& world, const ServerView& s, Zxid zxid, bo
                          txn ? txn->digest : 0);  // only a server that serves tells what is committed
 }
 
-void gatherZnodes(std::set<std::string>& paths, const DataTree& tree, const std::string& parent) {
-    for (const std::string& child : tree.children(parent.empty() ? "/" : parent))
-        gatherZnodes(paths, tree, *paths.insert((parent + '/').append(child)).first);
-}
-
 void compareTrees(Differences& d, const ServerView& a, const ServerView& b) {
     if (!isRunning(a) || !isRunning(b) || a.tree.digest() == b.tree.digest()) return;
     noteDifference(d, {Aspect::Tree, a.id}, a.tree.digest(), b.tree.digest());
     std::set<std::string> paths;
+    const auto gather = [&paths](const std::string& path, const Znode&) {
+        if (path != "/") paths.insert(path);
+    };
     for (const ServerView* s : {&a, &b}) {
-        if (s->tree.size() <= kWalkedZnodes) gatherZnodes(paths, s->tree, {});
+        if (s->tree.size() <= kWalkedZnodes) s->tree.walk("/", gather);
         for (const LogCell& cell : s->log)
             if (!cell.path.empty()) paths.insert(cell.path);
     }

@@ -64,7 +64,6 @@ bool isOnSideWithQuorum(const World& world, ServerId server, const std::vector<s
 
 std::vector<std::string> instancesIn(const DataTree& tree, const std::string& path) {
     std::vector<std::string> addresses;
-    if (!tree.find(path)) return addresses;
     for (const std::string& child : tree.children(path))
         if (const Znode* znode = tree.find(joinPath(path, child)))
             addresses.push_back(addressIn(znode->data).empty() ? znode->data : addressIn(znode->data));

@@ -79,9 +79,8 @@ private:
         std::vector<std::string> znodes;
         for (const auto& [znode, owner] : owners)
             if (!contenderNameOf(znode) || znode == m_recipe.path) znodes.push_back(znode);
-        if (m_tree.find(m_recipe.path))
-            for (const std::string& child : m_tree.children(m_recipe.path))
-                if (contenderNameOf(child)) znodes.push_back(joinPath(m_recipe.path, child));
+        for (const std::string& child : m_tree.children(m_recipe.path))
+            if (contenderNameOf(child)) znodes.push_back(joinPath(m_recipe.path, child));
         std::ranges::stable_sort(znodes, {}, sequenceNumber);
         return znodes;
     }
