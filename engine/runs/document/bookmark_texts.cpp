@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/document/bookmark_texts.h"
 
+#include "engine/core/base/split.h"
+
 #include <algorithm>
 
 namespace zab {
@@ -13,10 +15,7 @@ constexpr std::string_view kQuestionPrefix = "[question] ";
 // Bookmarks that meet at one step are joined line by line, so a question may be in any line, and in several.
 BookmarkTexts textsOf(const Bookmark& bookmark) {
     BookmarkTexts texts;
-    const std::string_view all = bookmark.note;
-    for (std::size_t first = 0; first <= all.size();) {
-        const std::string_view line = all.substr(first, all.find('\n', first) - first);
-        first += line.size() + 1;
+    for (const std::string_view line : splitAt('\n', bookmark.note)) {
         if (line.starts_with(kQuestionPrefix)) {
             const std::string_view question = line.substr(kQuestionPrefix.size());
             if (question != texts.question) texts.question.append(texts.question.empty() ? "" : " ").append(question);

@@ -20,11 +20,9 @@ constexpr const char* kFormerCaptions[] = {
         "Lesson",
         "Your ensemble is ready. Right-click a server to connect a client, write, read, or break something.")};
 
-bool isCaptionLine(const Statement& statement) { return textOf(statement) != nullptr; }
-
 /// Returns the step that the first caption of a saved run makes.
 std::optional<std::int64_t> stepOfFirstCaption(const std::vector<Statement>& statements) {
-    const auto caption = std::ranges::find_if(statements, isCaptionLine);
+    const auto caption = std::ranges::find_if(statements, textOf);
     if (caption == statements.begin() || caption == statements.end()) return std::nullopt;
     const RunUntil* shownAt = script::momentOf(*std::prev(caption));
     if (!shownAt) return std::nullopt;
@@ -38,7 +36,7 @@ const char* const kCustomEnsembleTitle = QT_TRANSLATE_NOOP("Lesson", "Custom ens
 
 std::optional<std::int64_t> readyStepOf(const ToldRun& run) {
     const std::vector<Statement>& statements = run.script().statements;
-    const auto captions = std::ranges::count_if(statements, isCaptionLine);
+    const auto captions = std::ranges::count_if(statements, textOf);
     if (captions == 0) return run.cursor.steps;
     if (captions > 1 || run.script().title != kCustomEnsembleTitle) return std::nullopt;
     return stepOfFirstCaption(statements);
@@ -46,7 +44,7 @@ std::optional<std::int64_t> readyStepOf(const ToldRun& run) {
 
 std::optional<Script> withRewordedStart(const Script& script, RunPlace ready) {
     if (stepOfFirstCaption(script.statements) != ready.step) return std::nullopt;
-    const auto place = std::ranges::find_if(script.statements, isCaptionLine) - script.statements.begin();
+    const auto place = std::ranges::find_if(script.statements, textOf) - script.statements.begin();
     const Say& caption = *textOf(script.statements[static_cast<std::size_t>(place)]);
     const bool isFormer = std::ranges::find(kFormerCaptions, caption.text) != std::end(kFormerCaptions);
     if (isFormer || endsHistory(caption)) return std::nullopt;

@@ -93,8 +93,7 @@ bool breaksSomething(const CommandTraits& traits) {
 
 const LoggedCommand* ScriptPlayer::commandAt(std::int64_t step) const {
     const auto& all = m_lab->commands();
-    const auto at =
-        std::partition_point(all.begin(), all.end(), [step](const LoggedCommand& c) { return c.step < step; });
+    const auto at = std::ranges::lower_bound(all, step, {}, &LoggedCommand::step);
     return at != all.end() && at->step == step ? &*at : nullptr;
 }
 

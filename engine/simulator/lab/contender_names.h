@@ -2,11 +2,11 @@
 // Recognizes the locks and elections of real programs by the names of their znodes.
 #pragma once
 
+#include "engine/core/base/split.h"
 #include "engine/zookeeper/client/recipes/recipe_options.h"
 #include "engine/zookeeper/tree/paths.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace zab {
 
@@ -52,8 +52,7 @@ inline const ContenderName* contenderNameOf(std::string_view znode) {
 
 /// Whether a word in the path's last component starts with `beginning`. "/my-locks" has "lock", and "/blocks" does not.
 inline bool hasWordInName(std::string_view path, std::string_view beginning) {
-    std::string name(baseName(path));
-    for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    const std::string name = lowered(baseName(path));
     for (std::size_t at = name.find(beginning); at != std::string::npos; at = name.find(beginning, at + 1))
         if (beginsWordInName(baseName(path), at)) return true;
     return false;

@@ -11,17 +11,12 @@ namespace {
 template <class Places, class Key>
 void sortBy(Places& places, Key key) {
     std::iota(places.begin(), places.end(), std::uint16_t{0});
-    std::sort(places.begin(), places.end(),
-              [key](std::uint16_t a, std::uint16_t b) { return std::pair(key(a), a) < std::pair(key(b), b); });
+    std::ranges::stable_sort(places, {}, key);
 }
 
 template <class Places, class Key, class Value>
 std::span<const std::uint16_t> placesOf(const Places& places, Key key, Value value) {
-    const auto first =
-        std::lower_bound(places.begin(), places.end(), value, [key](std::uint16_t i, Value v) { return key(i) < v; });
-    const auto last =
-        std::upper_bound(first, places.end(), value, [key](Value v, std::uint16_t i) { return v < key(i); });
-    return {first, last};
+    return {std::ranges::lower_bound(places, value, {}, key), std::ranges::upper_bound(places, value, {}, key)};
 }
 
 /// Threads may race to fill it. The first one's value stays.
