@@ -37,7 +37,7 @@ Facts whyLeaderLeft(const Explainer& q, const Event& lost, const Event* joined) 
     const EventId since = joined ? joined->id : 0;
     const Event* e = q.trace.newest({{K::StateChanged, K::ConnectionClosed}, lost.peer, lost.id, since}, isReason);
     if (e) return e->kind == K::StateChanged ? whyRoleEnded(q, e) : decided(q.causeOf(*e));
-    return decided(q.among(lost, [](const Event& one) { return one.rule == RuleId::LearnerHasNewerList; }));
+    return decided(q.among(lost, ofRule(RuleId::LearnerHasNewerList)));
 }
 
 /// The vote with which the server began the round that it was in at that event.
@@ -135,8 +135,8 @@ Facts whyRoleEnded(const Explainer& q, const Event* looking) {
     if (const Event* lost = q.causeOf(*end); lost && lost->kind == K::QuorumLost) {
         const fields::Tally left{*lost};
         const Event* term = q.last(K::StateChanged, s, end);
-        const Event* handover = q.trace.newest({{K::Decided}, s, end->id, term ? term->id : 0},
-                                               [](const Event& e) { return e.rule == RuleId::LeaderHandsOver; });
+        const Event* handover =
+            q.trace.newest({{K::Decided}, s, end->id, term ? term->id : 0}, ofRule(RuleId::LeaderHandsOver));
         if (handover) return decided(handover);
         return faultsOfQuorum(q, s, *end).first() +
                fact(lost, SteppedDown, s, static_cast<int>(left.votes()), static_cast<int>(left.needed()));
@@ -161,15 +161,8 @@ Facts whyRoleEnded(const Explainer& q, const Event* looking) {
 Facts whyTermEnded(const Explainer& q, const Event* inTerm, const Event* successor) {
     if (!inTerm) return {};
     const ServerId leader = inTerm->actor.server();
-    const Event* end = nullptr;
-    q.trace.newest({{K::ServerCrashed, K::ServerExited, K::StateChanged},
-                    leader,
-                    successor ? successor->id : q.trace.size(),
-                    inTerm->id},
-                   [&end](const Event& e) {
-                       end = &e;  // the oldest one stays
-                       return false;
-                   });
+    const EventId until = successor ? successor->id : q.trace.size();
+    const Event* end = q.oldest({{K::ServerCrashed, K::ServerExited, K::StateChanged}, leader, until, inTerm->id});
     if (!end) return successor ? q.faultsBefore(*successor, leader, q.votersFor(leader), inTerm) : Facts();
     if (end->kind == K::StateChanged) return whyRoleEnded(q, end);
     return end->kind == K::ServerCrashed ? fact(end, Crashed, only(leader)) : decided(end);

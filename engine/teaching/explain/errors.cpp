@@ -128,10 +128,6 @@ private:
         }));
     }
     std::string parent() const { return m_path.size() > 1 ? std::string(parentPath(m_path)) : m_path; }
-    const Znode* znodeNow(const std::string& path) const {
-        const ServerId s = q.reference();
-        return s ? q.server(s).tree().find(path) : nullptr;
-    }
     /// The newest write before the failed one that fits.
     TxnRef earlier(const std::function<bool(const Txn&)>& fits, bool* isComplete = nullptr) const {
         return m_write && m_isHistoryKnown ? lastCommitted(q, {}, m_write.zxid, fits, isComplete) : nullptr;
@@ -177,9 +173,9 @@ private:
     Facts creationOfChild() const {
         constexpr std::size_t kMostChildren = 16;
         const ServerId s = q.reference();
-        if (!s || !znodeNow(m_path)) return {};
+        if (!s || !q.znodeNow(m_path)) return {};
         for (const std::string& child : q.server(s).tree().childPaths(m_path, kMostChildren))
-            if (znodeNow(child)->czxid < m_write.zxid) return creationOf(child);
+            if (q.znodeNow(child)->czxid < m_write.zxid) return creationOf(child);
         return {};
     }
 
@@ -236,7 +232,7 @@ private:
         if (m_op == OpCode::SetAcl) permission = "ADMIN";
         if (m_op == OpCode::Reconfig) guarded = kConfigPath;
         Facts facts = fact(NeedsPermission, m_client, permission, guarded);
-        if (const Znode* znode = znodeNow(guarded)) facts += fact(AclIs, guarded, aclText(znode->acl));
+        if (const Znode* znode = q.znodeNow(guarded)) facts += fact(AclIs, guarded, aclText(znode->acl));
         const Client& client = q.client(m_client);
         return client.auth().empty() && !client.isReal() ? facts + fact(HasNoCredentials, m_client) : facts;
     }
@@ -250,8 +246,8 @@ private:
     Facts quota() const {
         for (std::string_view path = m_path; path.size() > 1; path = parentPath(path)) {
             const std::string folder = "/zookeeper/quota" + std::string(path);
-            const Znode *limits = znodeNow(folder + "/zookeeper_limits"),
-                        *stats = znodeNow(folder + "/zookeeper_stats");
+            const Znode *limits = q.znodeNow(folder + "/zookeeper_limits"),
+                        *stats = q.znodeNow(folder + "/zookeeper_stats");
             if (limits && stats) return fact(QuotaIs, std::string(path), limits->data, stats->data);
         }
         return {};

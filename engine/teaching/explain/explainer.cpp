@@ -24,15 +24,9 @@ Facts& Facts::operator+=(const Facts& more) {
     return *this;
 }
 
-Facts Facts::attached() const {
+Facts Facts::marked(bool Fact::* flag) const {
     Facts all = *this;
-    for (Fact& one : all.m_all) one.isAttached = true;
-    return all;
-}
-
-Facts Facts::hidden() const {
-    Facts all = *this;
-    for (Fact& one : all.m_all) one.isHidden = true;
+    for (Fact& one : all.m_all) one.*flag = true;
     return all;
 }
 
@@ -112,9 +106,13 @@ const Event* Explainer::last(EventKind kind, ActorId actor, const Event* before,
 }
 
 const Event* Explainer::firstAfter(EventKind kind, ActorId actor, const Event& after) const {
+    return oldest({{kind}, actor, trace.size(), after.id + 1});
+}
+
+const Event* Explainer::oldest(const Trace::Search& search, const Fits& fits) const {
     const Event* first = nullptr;
-    trace.newest({{kind}, actor, trace.size(), after.id + 1}, [&first](const Event& e) {
-        first = &e;
+    trace.newest(search, [&](const Event& e) {
+        if (!fits || fits(e)) first = &e;
         return false;
     });
     return first;
@@ -142,6 +140,11 @@ ServerId Explainer::reference() const {
         if (!best || rank(s) > rank(best)) best = s;
     });
     return best;
+}
+
+const Znode* Explainer::znodeNow(const std::string& path) const {
+    const ServerId s = reference();
+    return s ? server(s).tree().find(path) : nullptr;
 }
 
 ClientId Explainer::ownerOf(SessionId session) const {

@@ -24,9 +24,9 @@ public:
     Facts& operator+=(const Facts& more);
     friend Facts operator+(Facts some, const Facts& more) { return some += more; }
     /// The same facts, each as Fact::isAttached.
-    [[nodiscard]] Facts attached() const;
+    [[nodiscard]] Facts attached() const { return marked(&Fact::isAttached); }
     /// The same facts, each as Fact::isHidden.
-    [[nodiscard]] Facts hidden() const;
+    [[nodiscard]] Facts hidden() const { return marked(&Fact::isHidden); }
     [[nodiscard]] Facts first(std::size_t count = 1) const;
     [[nodiscard]] Facts last(std::size_t count) const;
     /// Leaves out what came about only after that event, and so cannot be its cause.
@@ -41,6 +41,8 @@ public:
     const std::vector<Fact>& all() const { return m_all; }
 
 private:
+    Facts marked(bool Fact::* flag) const;
+
     std::vector<Fact> m_all;
 };
 
@@ -67,6 +69,9 @@ inline auto withPeer(ActorId peer) {
 inline auto ofKind(EventKind kind) {
     return [kind](const Event& e) { return e.kind == kind; };
 }
+inline auto ofRule(RuleId rule) {
+    return [rule](const Event& e) { return e.rule == rule; };
+}
 inline bool isLooking(const Event& changed) { return fields::State{changed}.state() == ServerState::Looking; }
 
 /// Questions that do not fit the moment are left out, so an empty list is a normal result.
@@ -83,9 +88,10 @@ struct Explainer : Reach {
     using Fits = std::function<bool(const Event&)>;
     const Event* last(EventKind kind, ActorId actor = {}, const Event* before = nullptr, const Fits& fits = {}) const;
     const Event* firstAfter(EventKind kind, ActorId actor, const Event& after) const;
+    const Event* oldest(const Trace::Search& search, const Fits& fits = {}) const;
     /// The newest decision by that rule.
     const Event* lastBy(RuleId rule, ActorId actor = {}, const Event* before = nullptr) const {
-        return last(K::Decided, actor, before, [rule](const Event& e) { return e.rule == rule; });
+        return last(K::Decided, actor, before, ofRule(rule));
     }
     /// The newest command of that type that fits.
     template <class C, class Is>
@@ -99,6 +105,9 @@ struct Explainer : Reach {
     const Event* among(const Event& e, const Fits& fits) const;
     const Event* causeOf(const Event& e) const { return trace.find(e.cause); }
     const std::string& textOf(const Event& e) const { return trace.text(e.text); }
+    auto withText(std::string_view text) const {
+        return [this, text](const Event& e) { return textOf(e) == text; };
+    }
 
     // The present
 
@@ -108,6 +117,7 @@ struct Explainer : Reach {
     ServerSet activeTeam(ServerId leader) const;
     /// Returns the server whose tree represents the ensemble, even if none is serving. It is 0 if none is running.
     ServerId reference() const;
+    const Znode* znodeNow(const std::string& path) const;  ///< This looks in the tree of reference().
     ClientId ownerOf(SessionId session) const;
 
     /// Why these servers do not run.

@@ -154,7 +154,7 @@ Answers aboutClient(const Explainer& q, ClientId c) {
     add(aboutConnection(q, c), {{Stopped, client.state() == Client::State::AuthFailed},
                                 {Overdue, isConnectionPoor && (!isAfter(notified, reply))}});
     if (notified)
-        add(aboutSpentWatch(q, notified) + aboutNotification(q, *notified), {{Newest, isAfter(notified, reply)}});
+        add(aboutSpentWatch(q, *notified) + aboutNotification(q, *notified), {{Newest, isAfter(notified, reply)}});
     for (const Answer& watch : aboutWatches(q, c)) add({watch}, {{Disconnected, watch.goal.kind != Goal::Kind::None}});
     if (isReplyNewest && !ownReply) add(aboutRecipes(q, c, true), {{Newest, true}});
     add(ofReply, {{Waiting, hasFailed && !isConnected}, {Newest, isReplyNewest && ownReply}});
@@ -333,8 +333,7 @@ bool isPathOfRun(const Lab& lab, const std::string& path) {
         for (const std::vector<Zxid>& file : disk.log)
             if (std::ranges::any_of(file, createsIt)) return true;
     return any(serversWith(q.all, hasIt)) || why::lastMultiWith(q, path) ||
-           q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}},
-                          [&](const Event& e) { return q.textOf(e) == path; }) ||
+           q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}}, q.withText(path)) ||
            why::lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path));
 }
 

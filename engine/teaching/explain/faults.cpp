@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What keeps two processes apart now, or did before an event. Each fact leads to the action that caused it.
 #include "engine/simulator/verdicts/broken_parts.h"
-#include "engine/simulator/world/command_traits.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>

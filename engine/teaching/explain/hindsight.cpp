@@ -39,8 +39,7 @@ WriteFate fateOfOwnWrite(const Explainer& q, const Event& decision) {
 WriteFate fateOfDeletion(const Explainer& q, const Event& request) {
     const std::string& path = q.textOf(request);
     const TxnRef last = lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path));
-    if (!last)
-        return q.reference() && q.server(q.reference()).tree().find(path) ? WriteFate::Open : WriteFate::Committed;
+    if (!last) return q.znodeNow(path) ? WriteFate::Open : WriteFate::Committed;
     if (bodyOf(*last).op() == OpCode::Delete || writeBehind(q, request).isCommitted) return WriteFate::Committed;
     return bodyOf(*last).op() == OpCode::CloseSession ? WriteFate::Lost : WriteFate::Open;
 }

@@ -138,6 +138,7 @@ Facts injectedError(const Explainer& q, const Event& reply, const Event* request
 Facts whyAuthFailed(const Explainer& q, ClientId c);
 
 // requests.cpp
+const Event* requestOf(const Explainer& q, ActorId c, std::int64_t xid, const Event* before);
 /// Why the client's own library has failed a request.
 Facts whyUnanswered(const Explainer& q, const Event& reply);
 /// The write of a ClientRequest or ClientReply event; not valid if no leader has made one.
@@ -161,7 +162,7 @@ Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path);
 Answers aboutNotification(const Explainer& q, const Event& received);
 Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path);
 /// The watch has fired, and the znode has changed again unnoticed.
-Answers aboutSpentWatch(const Explainer& q, const Event* received);
+Answers aboutSpentWatch(const Explainer& q, const Event& received);
 /// The client has read the znode again after this notification, and a value came and went before that read.
 Answers aboutUnseenValue(const Explainer& q, const Event& received);
 

@@ -31,14 +31,13 @@ const Event* lastRuleAt(const Explainer& q, ActorId c, const std::string& path, 
 }
 
 const Event* lastInPart(const Explainer& q, EventKind kind, ClientId c, const RecipePart& part) {
-    return q.last(kind, c, nullptr, [&](const Event& e) { return q.textOf(e) == part.path; });
+    return q.last(kind, c, nullptr, q.withText(part.path));
 }
 
 Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
     const Event* decision = lastRuleAt(q, c, path, INT64_MAX);
     if (!decision) return {};
-    const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id},
-                                      [&](const Event& e) { return q.textOf(e) == path; });
+    const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id}, q.withText(path));
     if (end && end->rule != RuleId::None) return decided(end);
     const Event* request = decision->kind == K::RecipeLost ? q.last(K::ClientRequest, c, decision) : nullptr;
     const bool hasClosed = request && fields::Call{*request}.op() == OpCode::CloseSession;

@@ -35,10 +35,10 @@ Command withoutRunningServers(Command command, const World& world) {
 Replays::Replays(const Lab& run, std::int64_t firstStep, Outcome outcome)
     : m_run(run), m_outcome(std::move(outcome)), m_stepsLeft(kMostReplayedSteps) {
     if (!run.trace().keeps()) return;
-    const auto stepOf = [](const LoggedCommand& one) { return one.step; };
     const std::vector<LoggedCommand>& all = run.commands();
-    m_commands.assign(std::ranges::lower_bound(all, std::max(firstStep, run.step() - kLongestReplay), {}, stepOf),
-                      std::ranges::lower_bound(all, run.step(), {}, stepOf));
+    m_commands.assign(
+        std::ranges::lower_bound(all, std::max(firstStep, run.step() - kLongestReplay), {}, &LoggedCommand::step),
+        std::ranges::lower_bound(all, run.step(), {}, &LoggedCommand::step));
     const Event* event = nullptr;
     // A fault that an earlier experiment has made and repaired is no part of the answer. A challenge counts as one.
     const std::int64_t present = run.goal() ? 0 : startOfLatestFaults(run.trace());

@@ -8,10 +8,6 @@
 namespace zab::why {
 namespace {
 
-const Event* requestOf(const Explainer& q, ClientId c, std::int64_t xid, const Event* before) {
-    return q.last(K::ClientRequest, c, before, [xid](const Event& e) { return fields::Call{e}.xid() == xid; });
-}
-
 /// The write that a leader has made of the request; not valid if there is none.
 Write writeOf(const Explainer& q, const Event* request, SessionId session) {
     const auto isIt = [&](const Event& e) {
@@ -133,6 +129,10 @@ Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
 }
 
 }  // namespace
+
+const Event* requestOf(const Explainer& q, ActorId c, std::int64_t xid, const Event* before) {
+    return q.last(K::ClientRequest, c, before, [xid](const Event& e) { return fields::Call{e}.xid() == xid; });
+}
 
 Facts whyUnanswered(const Explainer& q, const Event& reply) {
     const ClientId c = reply.actor.client();

@@ -98,16 +98,12 @@ void tellOfLostCommits(const Explainer& q, std::vector<ResultLine>& lines) {
 /// Returns the first notification that fits the kind of watch which this ClientReply has set.
 const Event* notificationFor(const Explainer& q, const Event& registration) {
     const bool isOfChildren = isGetChildren(fields::Call{registration}.op());
-    const Event* first = nullptr;
-    q.trace.newest({{K::ClientWatchEvent}, registration.actor, INT64_MAX, registration.id}, [&](const Event& e) {
+    return q.oldest({{K::ClientWatchEvent}, registration.actor, INT64_MAX, registration.id}, [&](const Event& e) {
         const WatchEventType type = fields::Watch{{e}}.type();
         const bool isItsKind =
             type == WatchEventType::NodeDeleted || isOfChildren == (type == WatchEventType::NodeChildrenChanged);
-        if (isItsKind && q.textOf(e) == q.textOf(registration) && ofSession(fields::Call{registration}.session())(e))
-            first = &e;
-        return false;
+        return isItsKind && q.textOf(e) == q.textOf(registration) && ofSession(fields::Call{registration}.session())(e);
     });
-    return first;
 }
 
 void tellOfFiring(const Explainer& q, Clause& watches, ClauseId fired) {
@@ -205,8 +201,7 @@ void addWaitForResend(const Explainer& q, std::vector<ResultLine>& lines) {
     const Event* term = outage == lines.end() ? nullptr : q.last(K::LeaderEstablished);
     const Event* elected = term ? q.last(K::LeaderElected, term->actor, term) : nullptr;
     const Event* counted = elected ? q.last(K::VoteTallied, term->actor, elected) : nullptr;
-    const Event* resent =
-        counted ? q.among(*counted, [](const Event& e) { return e.rule == RuleId::NotificationTimeout; }) : nullptr;
+    const Event* resent = counted ? q.among(*counted, ofRule(RuleId::NotificationTimeout)) : nullptr;
     if (!resent) return;
     const Event* since = q.trace.newest({{K::StateChanged, K::LinkHealed, K::ServerThawed}, {}, counted->id});
     if (!since || resent->time - since->time < kNoticeable || since->id < q.lab.experiment()->outline().first) return;

@@ -336,8 +336,8 @@ Answers aboutNewSession(const Explainer& q, ClientId c) {
     // A client that crashed or gave up would have opened a new session whatever the leader did with the old one.
     const Event* opened = q.last(K::ClientConnected, c);
     const Event* crash = q.crashOf(c, opened);
-    Facts facts = decided(q.trace.newest({{K::Decided}, c, opened->id, earlier->id},
-                                         [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; }));
+    Facts facts =
+        decided(q.trace.newest({{K::Decided}, c, opened->id, earlier->id}, ofRule(RuleId::CuratorEndsSession)));
     if (crash && crash->id > earlier->id) facts += fact(crash, ClientCrashed, c);
     const Facts ended = whySessionEnded(q, c, fields::Session{*earlier}.session());
     if (facts.empty() || (!ended.empty() && ended.all().back().event < opened->id)) facts = ended + facts;

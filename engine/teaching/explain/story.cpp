@@ -89,9 +89,7 @@ private:
     bool isAction(const StoryLine& line) const { return eventOf(line).kind == K::Command; }
 
     SessionId ephemeralOwnerOf(const std::string& path) const {
-        const ServerId s = q.reference();
-        if (const Znode* znode = s ? q.server(s).tree().find(path) : nullptr)
-            return znode->isEphemeral() ? znode->ephemeralOwner : SessionId();
+        if (const Znode* znode = q.znodeNow(path)) return znode->isEphemeral() ? znode->ephemeralOwner : SessionId();
         const TxnRef last = lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path));
         return last && bodyOf(*last).op() == OpCode::CloseSession ? last->session : SessionId();
     }

@@ -99,7 +99,7 @@ Facts whyCommitted(const Explainer& q, const Write& w) {
     if (w.committed && w.committed->rule != RuleId::AckQuorumCommits) return decided(w.committed);
     if (w.committed && w.proposed) {
         const ServerSet acks = acksOf(q, w);
-        const auto isNewList = [](const Event& e) { return e.rule == RuleId::ListInForce; };
+        const auto isNewList = ofRule(RuleId::ListInForce);
         const bool isSameList =
             !q.last(K::ZooCfgChanged) && (!q.world.config().reconfigEnabled ||
                                           !q.trace.newest({{K::Decided}, {}, INT64_MAX, w.committed->id}, isNewList));
@@ -358,8 +358,7 @@ Facts Write::origin(const Explainer& q) const {
     if (!client) return {};
     if (!txn) {
         const fields::Proposal proposal{{*proposed}};
-        const Event* request = q.last(K::ClientRequest, client, proposed,
-                                      [&](const Event& e) { return fields::Call{e}.xid() == proposal.xid(); });
+        const Event* request = requestOf(q, client, proposal.xid(), proposed);
         if (!request || proposal.xid() == 0 || q.textOf(*request).empty()) return {};
         return fact(proposed, WriteIs, zxid, client, std::string(opName(fields::Call{*request}.op())),
                     q.textOf(*request));

@@ -14,8 +14,7 @@ namespace {
 constexpr EventId kRecentEvents = 100'000;  ///< under traffic, an older reply or notification is not worth the search
 
 bool answersMulti(const Explainer& q, const Event& reply, const Event* command) {
-    const auto isIt = [&reply](const Event& e) { return fields::Call{e}.xid() == fields::Call{reply}.xid(); };
-    const Event* request = command ? q.last(K::ClientRequest, reply.actor, &reply, isIt) : nullptr;
+    const Event* request = command ? requestOf(q, reply.actor, fields::Call{reply}.xid(), &reply) : nullptr;
     return request && request->cause == command->id;
 }
 
@@ -257,12 +256,12 @@ Facts whyDeleted(const Explainer& q, const TxnRef& deletion, const std::string& 
 }
 
 Answers aboutWatchNeverSet(const Explainer& q, ClientId c, const std::string& path) {
-    const Event* reply = q.trace.newest({{K::ClientReply}, c, q.trace.size(), q.trace.size() - kRecentEvents},
-                                        [&](const Event& e) { return q.textOf(e) == path; });
+    const Event* reply =
+        q.trace.newest({{K::ClientReply}, c, q.trace.size(), q.trace.size() - kRecentEvents}, q.withText(path));
     const Event* next = reply ? q.trace.find(reply->id + 1) : nullptr;
     if (!next || next->rule != RuleId::ClientKeepsNoWatch) return {};
     const ErrorCode error = fields::Call{*reply}.error();
-    const bool wasNotified = q.last(K::ClientWatchEvent, c, reply, [&](const Event& e) { return q.textOf(e) == path; });
+    const bool wasNotified = q.last(K::ClientWatchEvent, c, reply, q.withText(path));
     return q.answer(clauseOf(wasNotified ? WhyNoWatchSet : WhyNotNotified, c, path),
                     fact(next, WatchWasNotSet, c, path, error) +
                         (error == ErrorCode::NoNode ? fact(OnlyExistsWatches) : Facts(aboutReply(q, reply))));
@@ -353,13 +352,12 @@ Answers aboutNotification(const Explainer& q, const Event& received) {
     return q.answer(clauseOf(WhyNotified, c, path), facts);
 }
 
-Answers aboutSpentWatch(const Explainer& q, const Event* received) {
-    if (!received) return {};
-    const ClientId c = received->actor.client();
+Answers aboutSpentWatch(const Explainer& q, const Event& received) {
+    const ClientId c = received.actor.client();
     const Client& client = q.client(c);
-    const std::string& path = q.textOf(*received);
-    const bool isOfChildren = isChildEvent(*received);
-    const auto [fired, zxid] = firingOf(q, *received);
+    const std::string& path = q.textOf(received);
+    const bool isOfChildren = isChildEvent(received);
+    const auto [fired, zxid] = firingOf(q, received);
     if (zxid.value == 0 || !client.isAlive() || client.isReal() || isWatching(client, path, isOfChildren)) return {};
     if (fired->rule == RuleId::PersistentWatchTriggered) return {};
     const auto isSetAgain = [&](const Event& e) { return e.peer == c && q.textOf(e) == path; };
@@ -403,11 +401,10 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
     const bool ofData = watches.data().contains(path) || watches.exist().contains(path),
                ofChildren = watches.child().contains(path);
     if (!ofData && !ofChildren) {
-        const Event* received =
-            q.trace.newest({{K::ClientWatchEvent}, c, q.trace.size(), q.trace.size() - kRecentEvents},
-                           [&](const Event& e) { return q.textOf(e) == path; });
+        const Event* received = q.trace.newest(
+            {{K::ClientWatchEvent}, c, q.trace.size(), q.trace.size() - kRecentEvents}, q.withText(path));
         if (!received) return aboutWatchNeverSet(q, c, path);
-        return aboutQueuedEvent(q, c) + aboutUnseenValue(q, *received) + aboutSpentWatch(q, received) +
+        return aboutQueuedEvent(q, c) + aboutUnseenValue(q, *received) + aboutSpentWatch(q, *received) +
                aboutNotification(q, *received);
     }
     const Clause question = clauseOf(WhyNotNotified, c, path);
