@@ -3,7 +3,6 @@
 
 #include "engine/core/base/check.h"
 #include "engine/core/base/kind_table.h"
-#include "engine/script/language/lexer.h"
 #include "engine/teaching/practice/problem_writer.h"
 
 #include <numeric>

@@ -7,18 +7,11 @@
 #include "engine/teaching/quiz/quiz_lines.h"
 #include "engine/teaching/situation/history_lines.h"
 
-#include <algorithm>
-
 namespace zab::practice {
 
 Servers firstServers(int count) {
     Servers servers;
     for (ServerId id{1}; id.value <= count; ++id.value) servers.push_back(id);
-    return servers;
-}
-
-Servers sortedServers(Servers servers) {
-    std::ranges::sort(servers);
     return servers;
 }
 

@@ -7,6 +7,7 @@
 #include "engine/teaching/quiz/quiz_dry_run.h"
 #include "engine/teaching/situation/starting_state.h"
 
+#include <algorithm>
 #include <memory>
 
 namespace zab::practice {
@@ -71,7 +72,11 @@ private:
 
 /// Returns S1, S2 and so on.
 Servers firstServers(int count);
-Servers sortedServers(Servers servers);
+template <class Id>
+std::vector<Id> sortedById(std::vector<Id> ids) {
+    std::ranges::sort(ids);
+    return ids;
+}
 inline Situation::Server& rowOf(Situation& situation, ServerId server) {
     return situation.servers[static_cast<std::size_t>(server.value - 1)];
 }

@@ -61,11 +61,6 @@ enum class LockCase : std::uint8_t { HolderReleases, HolderCrashes, MiddleCrashe
 
 constexpr const char* kPrinter = "/locks/printer";
 
-std::vector<ClientId> clientsById(std::vector<ClientId> clients) {
-    std::ranges::sort(clients);
-    return clients;
-}
-
 /// Returns the client that has woken up, if any.
 ClientId askWhoWakes(ProblemWriter& writer, const std::vector<ClientId>& line, std::size_t place) {
     quiz::DryRun& run = writer.run();
@@ -82,7 +77,7 @@ ClientId askWhoWakes(ProblemWriter& writer, const std::vector<ClientId>& line, s
                 say::quizHintHerd,
                 {},
                 true};
-    for (const ClientId client : clientsById(line)) {
+    for (const ClientId client : sortedById(line)) {
         QuizOption option{client, wakes(client), {}};
         if (place > 0 && client == line[1] && client != leaver) option.belief = say::quizBeliefOnlyNext;
         if (client == next) option.reason = say::problemWakes(client, leaver);
@@ -247,7 +242,7 @@ void lock(ProblemWriter& writer) {
     writer.run().act("run until quiet");
 
     Draft draft{say::problemAskHolder, say::quizHintLock, {}, true};
-    for (const ClientId client : clientsById(line)) {
+    for (const ClientId client : sortedById(line)) {
         QuizOption option{client, lineOf("holder", kPrinter, client), {}};
         if (client == woken) option.belief = say::problemBeliefWokenIsNext;
         if (client == holder) option.reason = (place == 0 ? say::problemTakesLock : say::problemKeepsLock)(client);

@@ -108,7 +108,7 @@ struct Race {
         Servers all;
         for (const Candidate& one : starters())
             if (one.log.back() == best().log.back()) all.push_back(one.id);
-        return sortedServers(all);
+        return sortedById(all);
     }
     ElectionCase decidedBy() const {
         if (!hasQuorum()) return ElectionCase::TooFew;
@@ -281,7 +281,7 @@ void quorum(ProblemWriter& writer) {
     if (!split.crashed.empty()) run.act(lineOf("crash", namesOf(split.crashed)));
     Servers others = split.rest;
     others.insert(others.end(), split.crashed.begin(), split.crashed.end());
-    if (!split.rest.empty()) run.act(lineOf("partition", namesOf(split.side), "|", namesOf(sortedServers(others))));
+    if (!split.rest.empty()) run.act(lineOf("partition", namesOf(split.side), "|", namesOf(sortedById(others))));
     run.act(split.rest.empty() ? "run 5s" : "run 16s");
 
     const ServerId asked = split.side.front();

@@ -214,7 +214,7 @@ void survival(ProblemWriter& writer) {
     run.act("run until quiet");
 
     Draft draft{say::problemAskKept(leader, other), say::problemHintKept, {}, true};
-    const std::string all = namesOf(sortedServers(survivors));
+    const std::string all = namesOf(sortedById(survivors));
     for (int counter = first; counter <= last; ++counter) {
         const Zxid zxid = Zxid::make(epoch, counter);
         QuizOption option{zxid, lineOf(all, "logged", zxid, "and", all, "not logged", zxid.next()), {}};
@@ -237,7 +237,7 @@ void catchingUp(ProblemWriter& writer) {
     const ServerId back = servers.back();
     Situation situation{.servers = {servers.size(), {.log = {logs.older, logs.newer}, .state = Situation::State::Off}}};
     rowOf(situation, back).log = logs.returning;
-    const std::string start = lineOf("start", namesOf(sortedServers({servers.begin(), servers.end() - 1})));
+    const std::string start = lineOf("start", namesOf(sortedById(Servers(servers.begin(), servers.end() - 1))));
     if (!writer.setUp(situation,
                       {kNoDiffFromDisk, start, "run until quiet", "run 1500ms", kLookOfLogs, "details sync"}))
         return;
