@@ -30,10 +30,7 @@ BadgeInput::BadgeInput(const Lab& lab, const ClusterView& view)
     all = all - (nonmembers - up - frozen);  // Nobody misses a stopped server that is not a member.
     looking = those(up, [](const ServerView& s) { return s.state == ServerState::Looking; });
     crowns = those(serving, [](const ServerView& s) { return s.state == ServerState::Leading; });
-    elected = those(up, [&](const ServerView& s) {
-        const auto* role = std::get_if<Leading>(&replica(s.id).role());
-        return role && !role->established;
-    });
+    elected = serversWith(up, [this](ServerId s) { return leading(s) && !leading(s)->established; });
     const ServerId l = workingLeader;
     if (!l || !hasQuorum(teamOf(l))) return;
     leader = &server(l);

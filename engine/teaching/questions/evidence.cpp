@@ -150,14 +150,11 @@ private:
     template <class IsIt>
     const Event* note(IsIt isIt) {
         constexpr EventId kMostRead = 100'000;
-        const Trace& trace = m_lab.trace();
-        for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kMostRead); --id) {
-            if (!isIt(trace.at(id))) continue;
-            if (m_found.event == kNoEvent) m_found.event = id;
-            if (id >= m_since || id == m_found.event) tell(id);
-            return &trace.at(id);
-        }
-        return nullptr;
+        const Event* e = m_lab.trace().newest({.from = m_lab.trace().size() - kMostRead}, isIt);
+        if (!e) return nullptr;
+        if (m_found.event == kNoEvent) m_found.event = e->id;
+        if (e->id >= m_since || e->id == m_found.event) tell(e->id);
+        return e;
     }
     void tell(EventId id) {
         if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0)

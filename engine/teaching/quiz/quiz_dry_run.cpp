@@ -4,6 +4,7 @@
 #include "engine/core/base/split.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz.h"
 
@@ -14,10 +15,8 @@ namespace {
 
 /// The running voters that a server reaches both ways, itself included.
 ServerSet votersAround(const World& world, ServerId server) {
-    ServerSet voters;
-    for (const ServerId s : serversWhere(world, [&](ServerId t) { return runs(world, t) && !isCut(world, server, t); }))
-        voters.add(s);
-    return votersOf(world.config(), voters);
+    const Reach reach(world);
+    return votersOf(world.config(), reach.linkedWith(server, reach.up));
 }
 
 /// During a rolling change each server counts in its own way, and no sentence is true for all.

@@ -202,8 +202,7 @@ std::optional<Draft> crashes(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader || whyQuorum(r.before(), leader).empty()) return std::nullopt;
     Servers victims = othersInAnyOrder(r, leader);
-    ServerSet left = setOf(victims);
-    left.add(leader);
+    ServerSet left = setOf(victims) + leader;
     if (r.draw(2) == 0) victims.insert(victims.begin(), leader);
     // At the edge: as many as the ensemble bears, or one more.
     std::size_t fatal = 0;

@@ -20,8 +20,6 @@ void addUpTo(std::vector<T>& all, std::size_t most, const T& one) {
     if (all.size() < most && std::ranges::count(all, one) == 0) all.push_back(one);
 }
 
-std::string actorWords(ActorId actor) { return toString(actor); }
-
 class OutcomeFinder {
 public:
     OutcomeFinder(const Lab& asked, const Lab& revealed, const Wording& wording)
@@ -126,7 +124,7 @@ private:
         const Reply& got = m_revealed.world().clients()[static_cast<std::size_t>(id.value - 1)]->client.lastReply();
         const bool isAnswered = !script::waitsForReply(m_revealed.world(), id);
         // With a limit the reply to an earlier call does not count while this one waits.
-        const auto replied = [&](const std::string& with) { return actorWords(id) + " reply " + with + " within 1h"; };
+        const auto replied = [&](const std::string& with) { return toString(id) + " reply " + with + " within 1h"; };
         std::vector<Choice> choices;
         if (last->op() == OpCode::GetData)
             for (const std::string& value :
@@ -137,8 +135,8 @@ private:
         const std::string error(
             errorName(isAnswered && got.error != ErrorCode::Ok ? got.error : ErrorCode::ConnectionLoss));
         choices.push_back(choice(say::outcomeFails(error), replied(error)));
-        choices.push_back(choice(say::outcomeWaits, actorWords(id) + " no reply"));
-        offer("reply " + actorWords(id), say::outcomeOfCall(id), std::move(choices), true);
+        choices.push_back(choice(say::outcomeWaits, toString(id) + " no reply"));
+        offer("reply " + toString(id), say::outcomeOfCall(id), std::move(choices), true);
     }
 
     void holder(const RecipeView& recipe) {
@@ -157,7 +155,7 @@ private:
         std::vector<Choice> choices;
         choices.reserve(Option::kUsual);
         for (const ClientId client : candidates)
-            choices.push_back(choice(actorWords(client), std::string(held).append(" ").append(actorWords(client))));
+            choices.push_back(choice(toString(client), std::string(held).append(" ").append(toString(client))));
         choices.push_back(choice(say::quizNoClientAtAll, "no " + held));
         if (choices.size() < Option::kUsual && candidates.size() > 1)
             choices.push_back(choice(say::outcomeSeveral, "otherwise"));
@@ -181,7 +179,7 @@ private:
     void watcher(ClientId client, const std::string& path, OpCode op) {
         using enum WatchEventType;
         const auto called = [&](WatchEventType type) {
-            return actorWords(client) + " callback " + std::string(watchEventName(type)) + " " + pathWords(path);
+            return toString(client) + " callback " + std::string(watchEventName(type)) + " " + pathWords(path);
         };
         const auto came = [&](WatchEventType type) { return holds(called(type), m_revealed); };
         std::vector<WatchEventType> types;
@@ -196,18 +194,18 @@ private:
         for (const WatchEventType type : types)
             choices.push_back(choice(say::outcomeIsCalled(watchEventName(type)), called(type)));
         choices.push_back(choice(say::outcomeIsNotCalled, "otherwise"));
-        offer("watch " + actorWords(client) + " " + path, say::outcomeOfWatch(client, path), std::move(choices));
+        offer("watch " + toString(client) + " " + path, say::outcomeOfWatch(client, path), std::move(choices));
     }
 
     void session(ClientId id) {
         if (!anyServerRuns() ||
             !m_revealed.world().clients()[static_cast<std::size_t>(id.value - 1)]->client.lastSession())
             return;
-        const std::string lives = "session " + actorWords(id);
+        const std::string lives = "session " + toString(id);
         // The condition is about the newest session, but the question is about the one that the class sees.
         const ClientView *before = clientIn(m_before, id), *after = clientIn(m_after, id);
         if (before && before->lastSession && before->lastSession != after->lastSession) {
-            const std::string expired = actorWords(id) + " callback Expired";
+            const std::string expired = toString(id) + " callback Expired";
             const auto keepsIt = [before](const ServerView& s) {
                 return isRunning(s) && s.tree.sessionTimeout(before->lastSession);
             };
