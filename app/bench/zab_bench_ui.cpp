@@ -36,8 +36,7 @@ void goOn(Lab& lab, EventId size) {
 }
 
 std::vector<Place> play(Lab& lab, const Script& script, EventId events) {
-    bool failed = false;
-    for (const Statement& statement : script.statements) carryOut(statement, lab, failed);
+    carryOutForBench(script, lab);
     std::vector<Place> places;
     const EventId first = lab.trace().size();
     for (int i = 0; i < kPlaces; ++i) {
@@ -86,7 +85,7 @@ QJsonObject longRun(EventId events) {
         text += "\nrun 1m\nstart " + server + "\nrun 4m\n";
     }
     const std::optional<double> before = platform::allocatedBytes();
-    auto run = std::make_unique<PlayedRun>(std::get<Script>(parseScript(text, "bench")));
+    auto run = std::make_unique<PlayedRun>(benchScript(text));
     Lab& lab = run->lab;
     lab.keepNewest(2 * events);
     std::vector<Place> places;
@@ -104,16 +103,14 @@ QJsonObject longRun(EventId events) {
 
 /// Times the search for the faults that decide the main question about the ensemble, two servers, and a client.
 QJsonObject decidingActions() {
-    const Script script = std::get<Script>(parseScript(
+    const Script script = benchScript(
         "servers 5\nstart all\nrun 1s\nC1 connect S1\nC1 create /a ephemeral\nrun 1s\n"
         "crash S5\nrun 2s\nstart S5\nrun 2s\nfreeze S2\nrun 2s\nthaw S2\nrun 2s\ncrash S1\nrun 2s\nstart S1\nrun 2s\n"
         "cut S2-S3\nrun 2s\nheal all\nrun 2s\nfsync S3 100ms\nrun 2s\ncrash S2\nrun 2s\nstart S2\nrun 2s\n"
         "partition S1 S2 S3 | S4 S5\nrun 15s\nheal all\nrun 15s\nC1 crash\nrun 15s\ncrash S1\nrun 2s\ncrash S2\nrun 2s\n"
-        "crash S3\nrun 2s\n",
-        "bench"));
+        "crash S3\nrun 2s\n");
     Lab lab(script.scenario);
-    bool hasFailed = false;
-    for (const Statement& statement : script.statements) carryOut(statement, lab, hasFailed);
+    carryOutForBench(script, lab);
     std::vector<double> times;
     for (const Subject& subject :
          {Subject(), Subject{Subject::Kind::Server, ServerId{4}}, Subject{Subject::Kind::Server, ServerId{5}},
@@ -133,13 +130,10 @@ std::pair<QJsonValue, QJsonValue> storiesAndTopics() {
                                       "C4 create /e%1 ephemeral\nrun 1s\nC4 crash\nrun 15s\nC4 connect",
                                       "C3 create /b%1\nrun 1s\npartition S1 S2 S3 | S4 S5\nrun 15s\nheal all"};
     const auto scriptOf = [](const QString& text) {
-        return std::get<Script>(parseScript("servers 5\n" + text.toStdString() + "\nrun 20s\n", "bench"));
+        return benchScript("servers 5\n" + text.toStdString() + "\nrun 20s\n");
     };
     Lab lab(scriptOf({}).scenario);
-    bool hasFailed = false;
-    const auto play = [&](const QString& text) {
-        for (const Statement& statement : scriptOf(text).statements) carryOut(statement, lab, hasFailed);
-    };
+    const auto play = [&](const QString& text) { carryOutForBench(scriptOf(text), lab); };
     play(QStringLiteral("start all"));
     std::vector<double> times, ofTopics;
     for (int round = 0; round < kRounds; ++round) {
@@ -162,13 +156,10 @@ std::pair<QJsonValue, QJsonValue> storiesAndTopics() {
 /// The reason and the outlook for the ensemble, each server, each client and a znode, on five servers under traffic: at
 /// the end of a long run, and then during a failover and a partition.
 QJsonObject explanations(EventId events) {
-    const auto scriptOf = [](const std::string& text) {
-        return std::get<Script>(parseScript("servers 5\n" + text, "bench"));
-    };
+    const auto scriptOf = [](const std::string& text) { return benchScript("servers 5\n" + text); };
     const Script start = scriptOf("start all\nrun 1s\ntraffic on\n");
     Lab lab(start.scenario);
-    bool hasFailed = false;
-    for (const Statement& statement : start.statements) carryOut(statement, lab, hasFailed);
+    carryOutForBench(start, lab);
     goOn(lab, events);
     std::vector<Subject> subjects{{}, {.kind = Subject::Kind::Znode, .path = "/zookeeper"}};
     for (int s = 1; s <= 5; ++s) subjects.push_back({Subject::Kind::Server, ServerId{s}});
@@ -178,7 +169,7 @@ QJsonObject explanations(EventId events) {
     for (const char* fault :
          {"run 1s", "crash S5\nrun 300ms", "run 5s\nstart S5\nrun 5s\npartition S1 S2 S3 | S4 S5\nrun 2s",
           "run 20s\nheal all\nrun 20s\ncrash S1\ncrash S2\ncrash S3\nrun 2s"}) {
-        for (const Statement& statement : scriptOf(fault).statements) carryOut(statement, lab, hasFailed);
+        carryOutForBench(scriptOf(fault), lab);
         for (const Subject& subject : subjects) {
             std::vector<Answer> answers;
             reasons.push_back(millisecondsOf([&] { answers = explain(lab, subject); }));

@@ -18,12 +18,19 @@ namespace zab {
 /// These limits bound the length of the run in which the window is measured.
 constexpr int kLeastBenchEvents = 20'000, kMostBenchEvents = 2'000'000;
 
+inline Script benchScript(const std::string& text) { return std::get<Script>(parseScript(text, "bench")); }
+
+inline void carryOutForBench(const Script& script, Lab& lab) {
+    bool hasFailed = false;
+    for (const Statement& statement : script.statements) carryOut(statement, lab, hasFailed);
+}
+
 /// Returns a script that never runs out of events, because its client keeps `outstanding` writes in flight.
 inline Script benchRun(int servers, int outstanding) {
     const std::string text = "servers " + std::to_string(servers) +
                              "\nstart all\nrun until leader\nC1 connect\nrun 1s\nC1 load outstanding " +
                              std::to_string(outstanding) + " bytes 100\n";
-    return std::get<Script>(parseScript(text, "bench"));
+    return benchScript(text);
 }
 
 /// Measures processor time, so that other load on the machine does not count.

@@ -101,7 +101,7 @@ QJsonObject trafficInWindow(Appearance& look, EventId events) {
     MainWindow window(look);
     window.resize(1920, 1080);
     window.show();
-    const Script script = std::get<Script>(parseScript("servers 7\n", "bench"));
+    const Script script = benchScript("servers 7\n");
     window.feed().receive(engine.ask(OpenScript{1, script}), 1);
     const auto give = [&](std::initializer_list<std::string> lines) {
         for (const std::string& line : lines)
@@ -123,8 +123,7 @@ QJsonObject trafficInWindow(Appearance& look, EventId events) {
 QJsonObject timeline(Appearance& look, EventId events) {
     const Script script = benchRun(5, 32);
     Lab lab(script.scenario);
-    bool failed = false;
-    for (const Statement& statement : script.statements) carryOut(statement, lab, failed);
+    carryOutForBench(script, lab);
     while (lab.trace().size() < events && lab.stepInput()) {}
 
     Bench bench(look);
@@ -163,7 +162,7 @@ QJsonObject plotsUnderTraffic(Appearance& look, EventId events) {
     panel.show();
     const std::string run = "run " + std::to_string(events * 12 / 10) + "ms\n";
     const std::string text = "servers 7\nstart all\ntraffic on\n" + run + "crash S7\n" + run + "start S7\n" + run;
-    bench.client.openScript(std::get<Script>(parseScript(text, "bench")));
+    bench.client.openScript(benchScript(text));
     bench.client.playScript();
     panel.findChild<QCheckBox*>()->click();
     const auto send = [plot = panel.findChild<QCustomPlot*>()](QEvent&& event) {

@@ -35,7 +35,7 @@ QJsonObject timeWindowFrames(Appearance& look, int frames, bool hasClassWindow) 
     Replay engine;
     MainWindow window(look);
     window.show();
-    const Script script = std::get<Script>(parseScript("servers 5\n", "bench"));
+    const Script script = benchScript("servers 5\n");
     window.feed().receive(engine.ask(OpenScript{1, script}), 1);
     const auto play = [&](const std::string& line) {
         return engine.ask(RunStatement{std::get<Statement>(parseLine(line, script.scenario)), {}, true});

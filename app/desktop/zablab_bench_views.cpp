@@ -38,8 +38,6 @@ std::vector<BenchMoment> benchMoments(const Script& script, int frames, int stri
     return moments;
 }
 
-Script benchScript(const std::string& text) { return std::get<Script>(parseScript(text, "bench")); }
-
 std::vector<BenchMoment> benchTraffic(int frames) {
     return benchMoments(
         benchScript("servers 7\nstart all\nrun 1s\ntraffic on\nrun 12s\ncrash S7\nrun 6s\nstart S7\nrun 4s\n"), frames,
