@@ -96,8 +96,7 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
                                      "your own. NAME is a built-in assignment, or the folder of your own."),
         .options =
             {
-                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-                 [](auto& o, auto&) { o.language(); }},
+                {"--lang", "en|zh_CN", kLanguageHelp, [](auto& o, auto&) { o.language(); }},
                 {"--java", "", QT_TRANSLATE_NOOP("zab", "Start the assignment in Java (default: Python)"),
                  [](auto& o, auto&) { o.m_options.startsInJava = true; }},
                 {"--assignment", "NAME",

@@ -44,11 +44,8 @@ const Syntax<ExplainWords>& explainSyntax() {
                  [](auto& o, auto& in) { o.at = in.value(); }},
                 {"--json", "", QT_TRANSLATE_NOOP("zab", "Print the answers as JSON"),
                  [](auto& o, auto&) { o.isJson = true; }},
-                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-                 [](auto& o, auto& in) { o.language = in.value(); }},
-                {"--branch", "B",
-                 QT_TRANSLATE_NOOP("zab", "Use this branch of the file (by name, or by number starting at 1)"),
-                 [](auto& o, auto& in) { o.branch = in.value(); }},
+                {"--lang", "en|zh_CN", kLanguageHelp, [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--branch", "B", kBranchHelp, [](auto& o, auto& in) { o.branch = in.value(); }},
             },
         .operand =
             [](auto& o, auto& in) {

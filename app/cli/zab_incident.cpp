@@ -71,8 +71,7 @@ const Syntax<IncidentWords>& incidentSyntax() {
                                    "Print the tree after this transaction, such as 0x100000026 or last,\n"
                                    "instead of the summary (needs a data directory)"),
                  takeTreeZxid},
-                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-                 [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--lang", "en|zh_CN", kLanguageHelp, [](auto& o, auto& in) { o.language = in.value(); }},
             },
         .operand = [](auto& o, auto& in) { o.paths << in.word(); },
         .notes = QT_TRANSLATE_NOOP("zab",

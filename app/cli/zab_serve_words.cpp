@@ -20,7 +20,7 @@ namespace {
 QString namesForSetOption() {
     QStringList names;
     for (const script::ZooSetting& setting : script::zooSettings())
-        if (setting.isForSetOption()) names << fromStd(std::string(setting.key));
+        if (setting.isForSetOption()) names << fromStd(setting.key);
     return names.join(QLatin1String(", "));
 }
 
@@ -140,8 +140,7 @@ private:
     void applySettings(Scenario& scenario) {
         for (const auto& [setting, value] : m_settings)
             if (const Phrase why = script::applySetOption(*setting, value, scenario); !why.empty())
-                m_reader.fail(
-                    QStringLiteral("--set %1: %2").arg(fromStd(std::string(setting->key)), engineSentence(why)));
+                m_reader.fail(QStringLiteral("--set %1: %2").arg(fromStd(setting->key), engineSentence(why)));
     }
     /// The settings must also fit each other.
     void checkSettings() {

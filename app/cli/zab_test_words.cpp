@@ -172,8 +172,7 @@ std::vector<Syntax<TestWords>::Row> TestWords::optionRows() {
         {"--set", "NAME=VALUE",
          QT_TRANSLATE_NOOP("zab", "Change a ZooKeeper setting, such as tickTime=200. Can be repeated"),
          [](auto& o, auto&) { o.forEnsemble(); }},
-        {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-         [](auto& o, auto&) { o.language(); }},
+        {"--lang", "en|zh_CN", kLanguageHelp, [](auto& o, auto&) { o.language(); }},
     };
 }
 

@@ -58,11 +58,8 @@ const Syntax<WorksheetWords>& worksheetSyntax() {
                  [](auto& o, auto& in) { o.out = in.value(); }},
                 {"--key", "", QT_TRANSLATE_NOOP("zab", "Write the answer key (the worksheet with answers filled in)"),
                  [](auto& o, auto&) { o.side = SheetSide::Key; }},
-                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-                 [](auto& o, auto& in) { o.language = in.value(); }},
-                {"--branch", "B",
-                 QT_TRANSLATE_NOOP("zab", "Use this branch of the file (by name, or by number starting at 1)"),
-                 [](auto& o, auto& in) { o.branch = in.value(); }},
+                {"--lang", "en|zh_CN", kLanguageHelp, [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--branch", "B", kBranchHelp, [](auto& o, auto& in) { o.branch = in.value(); }},
                 {"--problems", "SKILLS",
                  QT_TRANSLATE_NOOP(
                      "zab",

@@ -29,6 +29,10 @@ struct Syntax {
     const char* notes = nullptr;  ///< printed after the options
 };
 
+inline constexpr const char* kLanguageHelp = QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)");
+inline constexpr const char* kBranchHelp =
+    QT_TRANSLATE_NOOP("zab", "Use this branch of the file (by name, or by number starting at 1)");
+
 /// Reads all words, or stops at the first error, which `reader` then holds.
 template <class Target>
 void readWords(const Syntax<Target>& syntax, WordReader& reader, Target& target) {
