@@ -100,7 +100,6 @@ SweepResult compileFailure(const JavaBuild& build) {
     SweepFailure& failure = result.failures.emplace_back();
     failure.sentence = failure.reason = only.sentence = build.failure;
     failure.output = build.output;
-    failure.runs = 1;
     return result;
 }
 

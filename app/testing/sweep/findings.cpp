@@ -7,8 +7,6 @@
 #include "app/testing/sweep/queue_findings.h"
 #include "app/testing/sweep/run_findings.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 namespace zab {
@@ -74,8 +72,7 @@ std::optional<TraceFinding> findIgnoredProbe(const TrialResult& run) {
         if (run.log.isWatching(watch) || !(watch.isOnChildren || run.log.readsDataOf(watch.path))) continue;
         return TraceFinding{
             TraceFinding::Kind::LostWatch,
-            QCoreApplication::translate(
-                "Sweep",
+            SweepText::tr(
                 "its watch on %1 fires when ZabLab makes a change there, and the program does not set it again")
                 .arg(shownZnode(watch.path)),
             sortOfPath(watch.path), adviceOnOneShotWatches()};
@@ -86,10 +83,9 @@ std::optional<TraceFinding> findIgnoredProbe(const TrialResult& run) {
 std::optional<TraceFinding> findUncaughtException(const TrialResult& run) {
     // The program may be right to reject a child that ZabLab has made up.
     if (run.uncaught.isEmpty() || std::ranges::any_of(run.probed, &HeldWatch::isOnChildren)) return std::nullopt;
-    return TraceFinding{
-        TraceFinding::Kind::Exception,
-        QCoreApplication::translate("Sweep", "a thread ends with an uncaught exception (%1)").arg(run.uncaught),
-        namesConnectionError(run.uncaught) ? QString() : gistOf(run.uncaught)};
+    return TraceFinding{TraceFinding::Kind::Exception,
+                        SweepText::tr("a thread ends with an uncaught exception (%1)").arg(run.uncaught),
+                        namesConnectionError(run.uncaught) ? QString() : gistOf(run.uncaught)};
 }
 
 std::optional<TraceFinding> findCallbackException(const TrialResult& run, bool isService) {
@@ -97,11 +93,10 @@ std::optional<TraceFinding> findCallbackException(const TrialResult& run, bool i
     const bool isOfConnection = namesConnectionError(run.inCallback);
     // Any finding fails a service, and the other findings tell whether it has recovered from a lost connection.
     if (isService && isOfConnection) return std::nullopt;
-    return TraceFinding{
-        TraceFinding::Kind::CallbackException,
-        QCoreApplication::translate("Sweep", "kazoo logs an exception in a callback (%1)").arg(run.inCallback),
-        isOfConnection ? QString() : gistOf(run.inCallback),
-        QCoreApplication::translate("Sweep", "The program keeps running, but the rest of that callback is skipped.")};
+    return TraceFinding{TraceFinding::Kind::CallbackException,
+                        SweepText::tr("kazoo logs an exception in a callback (%1)").arg(run.inCallback),
+                        isOfConnection ? QString() : gistOf(run.inCallback),
+                        SweepText::tr("The program keeps running, but the rest of that callback is skipped.")};
 }
 
 }  // namespace

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/testing/sweep/hit_run.h"
 
-#include "app/testing/sweep/fault_plan.h"
-
 namespace zab {
 
 bool deletesUnder(std::string_view parent, const RunLog& log) {

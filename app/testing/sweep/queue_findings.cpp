@@ -94,7 +94,7 @@ const CreatedEphemeral* firstOutOfTurn(std::string_view parent, const RunLog& lo
     std::size_t lastRelease = 0;  // This is the last call that deleted an earlier znode in the queue.
     const CreatedEphemeral* found = nullptr;
     for (const CreatedEphemeral& one : log.ephemerals()) {
-        if (parentPath(one.path) != parent || !log.calls()[one.call].isSequential) continue;
+        if (!isInQueue(one, parent, log)) continue;
         if (found && found->session == one.session) found = nullptr;
         if (!found && one.deletedBy.value_or(SIZE_MAX) < lastRelease) found = &one;
         lastRelease = std::max(lastRelease, one.deletedBy.value_or(0));

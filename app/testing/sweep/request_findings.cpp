@@ -101,8 +101,7 @@ bool endsOfUnsentRequest(const HitRun& r) {
     const bool wasAnswered = r.hit.call < r.log.calls().size() && !r.log.calls()[r.hit.call].interruptedAt &&
                              r.log.calls()[r.hit.call].result == ErrorCode::Ok;
     return wasAnswered && !r.run.hasHung && !r.hit.hasLearnedOfExpiry &&
-           namesConnectionError(lastWordsOf(r.run.output)) &&
-           !r.laterCall(r.hit.session, r.hit.call + 1, [](const ProgramCall&) { return true; });
+           namesConnectionError(lastWordsOf(r.run.output)) && !r.sendsLater([](const ProgramCall&) { return true; });
 }
 
 std::optional<TraceFinding> unnoticedWrite(const HitRun& r, const ProgramCall& call) {

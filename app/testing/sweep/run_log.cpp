@@ -173,8 +173,7 @@ void RunLog::noteHit(const Event& e, const std::string& path, const World& world
         return;
     const auto call = m_unanswered.find({e.actor.client(), injected.xid()});
     FaultHit hit{place, injected.session(), call == m_unanswered.end() ? m_calls.size() : call->second};
-    for (const std::string& znode : world.host(e.peer.server()).server.tree().ephemeralsOf(injected.session()))
-        hit.ephemerals.push_back(znode);
+    hit.ephemerals = world.host(e.peer.server()).server.tree().ephemeralsOf(injected.session());
     m_hit = std::move(hit);
 }
 

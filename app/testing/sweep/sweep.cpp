@@ -213,8 +213,7 @@ private:
         if (!m_options.ownFaultsFailure.isEmpty() && hitsOnlyPreparation(trial.log, m_baseline.log))
             trial.log.forgetHit();
         Diagnosis diagnosis = diagnose(trial, m_baseline, m_options);
-        if (const QString unused = join(m_groups, place, std::move(trial), std::move(diagnosis)); !unused.isEmpty())
-            QFile::remove(unused);
+        join(m_groups, place, std::move(trial), std::move(diagnosis));
     }
 
     // The first run reports all its findings. A later one reports its most specific new one, since the rest follow from
@@ -223,8 +222,7 @@ private:
         for (const TraceFinding& finding : trial.findings) {
             const auto isSame = [&finding](const TraceFinding& known) { return known.cause() == finding.cause(); };
             if (std::ranges::any_of(m_baseline.findings, isSame)) continue;
-            const QString unused = join(m_warnings, place, trial, warningOf(finding, trial.log));
-            if (!unused.isEmpty()) QFile::remove(unused);
+            join(m_warnings, place, trial, warningOf(finding, trial.log));
             if (place) return;
         }
         if (place) QFile::remove(trial.record);
@@ -236,8 +234,8 @@ private:
         return {!m_options.ownFaultsFailure.isEmpty() && hitsPreparation(trial.log, m_baseline.log), place};
     }
 
-    /// Returns the record that is no longer needed, if any.
-    QString join(Groups& groups, const Place& place, TrialResult trial, Diagnosis diagnosis) {
+    /// Removes the record that is no longer needed, if any.
+    void join(Groups& groups, const Place& place, TrialResult trial, Diagnosis diagnosis) {
         Group& group = groups[diagnosis.cause];
         group.members.push_back(place);
         m_cases[place].sentence = diagnosis.sentence;
@@ -246,7 +244,7 @@ private:
             group.place = place;
             group.diagnosis = std::move(diagnosis);
         }
-        return trial.record;
+        if (!trial.record.isEmpty()) QFile::remove(trial.record);
     }
 
     void collect() {
@@ -270,7 +268,6 @@ private:
                                  .reason = trial.reason,
                                  .output = trial.output,
                                  .record = {},
-                                 .runs = static_cast<int>(group->members.size()),
                                  .isSporadic = group->isSporadic,
                                  .advice = group->diagnosis.advice};
             const QString why = save(trial, pathOf(name, saved.size() + 1), failure);

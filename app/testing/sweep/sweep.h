@@ -67,9 +67,8 @@ struct SweepFailure {
     QString sentence;                   ///< "Fails when the reply to its second create of /a is lost: ..."
     /// The program's own explanation: what follows "FAIL:" in the first such line of its output. May be empty.
     QString reason;
-    QString output;  ///< the end of its standard output and standard error
-    QString record;  ///< the path of a document that opens at the decisive step
-    int runs = 0;
+    QString output;           ///< the end of its standard output and standard error
+    QString record;           ///< the path of a document that opens at the decisive step
     QString outputFile{};     ///< beside the record
     bool isSporadic = false;  ///< the same fault did not make it fail a second time
     QString advice{};
