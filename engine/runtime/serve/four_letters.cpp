@@ -105,6 +105,8 @@ private:
     }
     /// Returns the sizes of dataDir and dataLogDir. Before 3.8.4, ZooKeeper swaps the two (ZOOKEEPER-4730).
     std::pair<std::int64_t, std::int64_t> shownSizes() const {
+        // With real files, snapshots and logs share one folder.
+        if (!folder().empty()) return {folderBytes(), folderBytes()};
         if (m_config.variants.answersAsBefore({3, 8, 4})) return {logBytes(), snapshotBytes()};
         return {snapshotBytes(), logBytes()};
     }
@@ -114,15 +116,12 @@ private:
             bytes += file.size();
         return bytes;
     }
-    // With real files, snapshots and logs share one folder.
     std::int64_t snapshotBytes() const {
-        if (!folder().empty()) return folderBytes();
         std::int64_t bytes = 0;
         for (const SnapshotFile& file : m_server.replica().disk().snapshots) bytes += file.content->sizeBytes();
         return bytes;
     }
     std::int64_t logBytes() const {
-        if (!folder().empty()) return folderBytes();
         std::int64_t bytes = 0;
         for (const LogFile& file : m_server.replica().disk().log.files()) bytes += file.bytes;
         return bytes;
@@ -332,10 +331,8 @@ private:
         figure("version", version());
         figure("server_state", mode());
         if (isInQuorum())
-            figure("peer_state", (QString::fromUtf8(stateName(m_server.replica().state()).data()) + " - " +
-                                  QString::fromUtf8(phaseName(m_server.replica().phase()).data()))
-                                     .toLower()
-                                     .toStdString());
+            figure("peer_state", lowered(stateName(m_server.replica().state())) + " - " +
+                                     lowered(phaseName(m_server.replica().phase())));
         if (isInQuorum() && m_server.replica().isObserver())
             figure("observer_master_id", m_config.myIds.of(m_server.replica().leader()));
         figure("avg_latency", average(t));

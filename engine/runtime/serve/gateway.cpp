@@ -2,6 +2,7 @@
 #include "engine/runtime/serve/gateway.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/split.h"
 #include "engine/core/platform/error_text.h"
 #include "engine/runtime/serve/four_letters.h"
 #include "engine/simulator/world/world.h"
@@ -83,13 +84,8 @@ bool Gateway::listen(Port& port) {
 }
 
 GatewayState Gateway::state() const {
-    GatewayState state{m_options, {}, static_cast<int>(m_sockets.size()), m_hasLeftTheirBranch};
-    for (const Port& port : m_ports)
-        state.connectString.append(state.connectString.empty() ? "" : ",")
-            .append(m_options.address)
-            .append(":")
-            .append(std::to_string(port.port));
-    return state;
+    const auto addressOf = [this](const Port& port) { return m_options.address + ":" + std::to_string(port.port); };
+    return {m_options, joinEach(m_ports, ",", addressOf), static_cast<int>(m_sockets.size()), m_hasLeftTheirBranch};
 }
 
 void Gateway::accept(Port& port, qintptr descriptor) {

@@ -2,7 +2,6 @@
 #include "engine/runtime/serve/simulated_port.h"
 
 #include "engine/runtime/serve/four_letters.h"
-#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
 
 #include <algorithm>
