@@ -4,7 +4,6 @@
 #include "ui/views/kit/parts.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"
-#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

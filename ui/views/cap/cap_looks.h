@@ -13,7 +13,6 @@ struct CapLook {
 
     const char* icon;
     Ink ink, onInk, textInk;
-    bool isPale = false;  ///< the milder kind of its color
 };
 
 CapLook capLookOf(LookupKind kind, Registry registry);

@@ -10,7 +10,6 @@
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
 
-#include <cmath>
 #include "engine/simulator/lab/client_handle.h"
 
 namespace zab {

@@ -4,7 +4,6 @@
 #include "engine/simulator/lab/lock_cost.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/locks_view.h"
-#include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {

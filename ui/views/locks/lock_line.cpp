@@ -108,8 +108,8 @@ private:
     void seatDead() {
         for (LockColumn& column : m_columns) {
             if (column.client || !column.owner) continue;
-            const auto client = std::ranges::find(m_clients, column.owner, &ClientView::id);
-            const bool isDead = client != m_clients.end() && !client->alive;
+            const ClientView* client = findBy(m_clients, column.owner, &ClientView::id);
+            const bool isDead = client && !client->alive;
             if (isDead && std::ranges::count(m_columns, column.owner, &LockColumn::client) == 0)
                 column.client = column.owner;
         }
@@ -164,9 +164,8 @@ std::string_view pathWatchedBy(const ViewInput& in, const RecipeView& recipe, co
     const bool hasPassed = recipe.kind == RecipeKind::Barrier && part.state == RecipeState::Holding;
     if (hasPassed || part.state == RecipeState::Done || part.state == RecipeState::Lost) return {};
     if (!part.watches.empty() && part.watches != part.znode) return part.watches;
-    const auto client = std::ranges::find(in.cluster.clients, part.client, &ClientView::id);
-    const bool watchesParent = client != in.cluster.clients.end() &&
-                               std::ranges::count(client->watches, recipe.path, &ClientWatchView::path) > 0;
+    const ClientView* client = clientIn(in.cluster, part.client);
+    const bool watchesParent = client && findBy(client->watches, recipe.path, &ClientWatchView::path);
     return watchesParent ? recipe.path : std::string_view();
 }
 
@@ -181,7 +180,7 @@ void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe)
         const bool isNotified = std::ranges::find(wake.notified, column.client) != wake.notified.end();
         const bool isInFlight = isNotified && std::ranges::find(wake.received, column.client) == wake.received.end();
         if (isNotified && byPath.contains(wake.path))
-            line.notifications.push_back({i, byPath.at(wake.path), 1, isInFlight});
+            line.notifications.push_back({i, byPath.at(wake.path), isInFlight});
         const auto watched = byPath.find(pathWatchedBy(in, recipe, *column.part));
         if (watched == byPath.end() || (isInFlight && watched->first == wake.path)) continue;
         const bool hasYetToFire = watched->first == wake.path && !isNotified;  // its server has not applied the change
@@ -230,7 +229,7 @@ void foldLockLinks(std::vector<LockLink>& links, const std::vector<std::size_t>&
             return other.client == link.client && other.znode == link.znode;
         });
         if (same == folded.end()) folded.push_back(link);
-        else ++same->count, same->isInFlight = same->isInFlight || link.isInFlight;
+        else same->isInFlight = same->isInFlight || link.isInFlight;
     }
     links = std::move(folded);
 }

@@ -34,7 +34,6 @@ struct LockColumn {
 /// A watch or a notification, between the client of one column and the znode of another.
 struct LockLink {
     std::size_t client = 0, znode = 0;
-    int count = 1;  ///< This is more than 1 only for a folded column.
     bool isInFlight = false;
 };
 

@@ -5,7 +5,6 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/plain_words.h"
-#include "ui/views/logs/log_cells.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
 

@@ -4,7 +4,6 @@
 #include "engine/core/base/event_traits.h"
 #include "engine/simulator/trace/aside.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/zookeeper/wire/codes.h"
 #include "ui/views/timeline/pointing.h"
 
 #include <cmath>

@@ -5,8 +5,6 @@
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/queue_cells.h"
 
-#include <map>
-
 namespace zab {
 
 /// Returns shownLeader(). While no server leads, returns the one that led last, because its messages may still be in
