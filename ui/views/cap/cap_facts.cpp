@@ -30,9 +30,9 @@ std::vector<CapSide> capSidesOf(const ClusterView& cluster) {
     };
     for (const ServerView& server : cluster.servers) sideAt(server.id).servers.push_back(&server);
     for (const CapClientView& service : cap.clients) {
-        const auto process = std::ranges::find(cluster.clients, service.id, &ClientView::id);
-        if (process == cluster.clients.end() || isCapBystander(service, *process)) continue;
-        CapClient client{&*process, &service, false};
+        const ClientView* process = clientIn(cluster, service.id);
+        if (!process || isCapBystander(service, *process)) continue;
+        CapClient client{process, &service, false};
         client.hasCopyRow = cap.eureka && client.answerOf(Registry::ZooKeeperCache);
         CapSide& side = sideAt(service.at);
         (isCapConsumer(service) ? side.consumers : side.providers).push_back(client);

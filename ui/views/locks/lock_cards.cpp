@@ -273,7 +273,6 @@ void drawLockRow(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, 
 }
 
 void drawLockCards(Canvas& canvas, const LockPicture& picture) {
-    const std::vector<ClientView>& clients = picture.in.cluster.clients;
     int folds = 0;
     std::optional<QPointF> placeOfKey;
     for (std::size_t i = 0; i < picture.line.columns.size(); ++i) {
@@ -286,8 +285,7 @@ void drawLockCards(Canvas& canvas, const LockPicture& picture) {
                          ViewText::tr("clients"));
         } else if (column.part && picture.in.cluster.isReal()) {
             drawLiveLockCard(canvas, picture.recipe, column, picture.card(i));
-        } else if (const auto client = std::ranges::find(clients, column.client, &ClientView::id);
-                   client != clients.end()) {
+        } else if (const ClientView* client = clientIn(picture.in.cluster, column.client)) {
             drawLockCard(canvas, picture, column, *client, picture.card(i), placeOfKey);
         }
     }

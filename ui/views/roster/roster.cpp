@@ -137,8 +137,7 @@ void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {
 }  // namespace
 
 const ServerRow* Roster::rowOf(ServerId server) const {
-    const auto row = std::ranges::find(servers, server, [](const ServerRow& one) { return one.server->id; });
-    return row == servers.end() ? nullptr : &*row;
+    return findBy(servers, server, [](const ServerRow& one) { return one.server->id; });
 }
 
 bool Roster::hasRow(ActorId actor) const {

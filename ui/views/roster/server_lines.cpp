@@ -36,13 +36,10 @@ std::size_t linesOn(const QRectF& card) {
 
 /// A write that synchronization has removed is in no log, but its absence is worth showing.
 bool wasRequestedBeforeRemoval(const ViewInput& in, const std::string& path) {
-    bool isBeforeRemoval = false;
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        isBeforeRemoval = isBeforeRemoval || e.kind == EventKind::LogTruncated || e.kind == EventKind::SnapshotLoaded;
-        if (isBeforeRemoval && e.kind == EventKind::ClientRequest && in.trace.text(e.text) == path) return true;
-    }
-    return false;
+    const Event* removal =
+        in.trace.newest({.kinds = {EventKind::LogTruncated, EventKind::SnapshotLoaded}, .from = in.oldestEvent()});
+    const auto namesPath = [&](const Event& e) { return in.trace.text(e.text) == path; };
+    return removal && in.trace.newest({{EventKind::ClientRequest}, {}, removal->id, in.oldestEvent()}, namesPath);
 }
 
 /// What the user follows, or else what the traffic keeps changing.

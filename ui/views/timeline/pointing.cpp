@@ -28,8 +28,8 @@ Pointing Pointing::at(const Selection& thing, const Trace& trace, const ClusterV
         p.path = trace.text(trace.at(thing.event).text);
     } else if (thing.kind == Selection::Kind::Znode) {
         p.path = thing.path;
-        for (const ServerView& s : view.servers)
-            if (const Znode* znode = s.id == thing.server ? s.tree.find(thing.path) : nullptr) p.zxid = znode->mzxid;
+        const ServerView* server = serverIn(view, thing.server);
+        if (const Znode* znode = server ? server->tree.find(thing.path) : nullptr) p.zxid = znode->mzxid;
     } else if (thing.kind != Selection::Kind::Proposal) {
         p.actor = thing.client.value != 0 ? ActorId(thing.client) : ActorId(thing.server);
         p.peer = thing.other;

@@ -33,8 +33,8 @@ WatchBand bandOfWatch(const ClusterView& cluster, const ServerView& server, cons
     const WatchBand lasting = watch.recursive ? WatchBand::Recursive : WatchBand::Persistent;
     if (!watch.persistent) return oneShot;
     if (watch.sessions.size() == 1) return lasting;
-    const auto client = std::ranges::find(cluster.clients, clientOfSession(server, session), &ClientView::id);
-    if (client == cluster.clients.end()) return lasting;
+    const ClientView* client = clientIn(cluster, clientOfSession(server, session));
+    if (!client) return lasting;
     const auto has = [&](Kind kind) {
         return std::ranges::any_of(
             client->watches, [&](const ClientWatchView& own) { return own.kind == kind && own.path == watch.path; });
