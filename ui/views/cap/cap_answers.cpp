@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/cap/cap_layout.h"
 #include "ui/views/cap/cap_looks.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
@@ -107,22 +108,17 @@ void drawCapChip(Canvas& canvas, const CapChip& chip, const QRectF& place, bool 
     canvas.text(room.adjusted(used + kCapChipMargin, 0, 0, 0), {chip.mistake}, kCapMistakeType);
 }
 
-std::size_t capChipsThatFit(const std::vector<CapChip>& chips, double width) {
-    std::size_t count = 0;
-    for (; count < chips.size() && chips[count].width <= width; ++count) width -= chips[count].width + kCapChipGap;
-    return count;
-}
-
 void drawCapList(Canvas& canvas, const std::vector<JudgedInstance>& instances, QRectF row, bool isOld) {
     if (instances.empty()) canvas.text(row, {ViewText::tr("no instances"), {}}, softType(canvas));
     const QString more = row.width() < 12 ? QStringLiteral("+%1") : ViewText::tr("+%1 more");
     const auto moreWord = [&more](std::size_t count) { return more.arg(count); };
     std::vector<CapChip> chips = capChipsOf(canvas, instances, true);
-    if (capChipsThatFit(chips, row.width()) < instances.size()) chips = capChipsOf(canvas, instances, false);
-    std::size_t shown = capChipsThatFit(chips, row.width());
+    if (capChipsThatFit(chips, kCapChipGap, row.width()) < instances.size())
+        chips = capChipsOf(canvas, instances, false);
+    std::size_t shown = capChipsThatFit(chips, kCapChipGap, row.width());
     if (shown < instances.size())
-        shown =
-            capChipsThatFit(chips, row.width() - canvas.widthOf(moreWord(instances.size()), softType(canvas)) - 0.5);
+        shown = capChipsThatFit(chips, kCapChipGap,
+                                row.width() - canvas.widthOf(moreWord(instances.size()), softType(canvas)) - 0.5);
     for (std::size_t i = 0; i < shown; ++i) {
         drawCapChip(canvas, chips[i], {row.topLeft(), QSizeF(chips[i].width, row.height())}, isOld);
         row.setLeft(row.left() + chips[i].width + kCapChipGap);

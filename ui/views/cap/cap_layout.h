@@ -30,4 +30,10 @@ std::vector<CapBand> capBandsOf(const ViewInput& in, const std::vector<CapSide>&
 /// The places of up to `count` cards, in the middle of `area`.
 std::vector<QRectF> capGridOf(std::size_t count, const QRectF& area, double leastWidth);
 
+std::size_t capChipsThatFit(const auto& chips, double gap, double width) {
+    std::size_t count = 0;
+    for (; count < chips.size() && chips[count].width <= width; ++count) width -= chips[count].width + gap;
+    return count;
+}
+
 }  // namespace zab

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_listings.h"
 
+#include "ui/views/cap/cap_layout.h"
+
 namespace zab {
 namespace {
 
@@ -12,12 +14,6 @@ struct ListingChip {
     bool isDisputed;
     double width;
 };
-
-std::size_t listingChipsThatFit(const std::vector<ListingChip>& chips, double width) {
-    std::size_t count = 0;
-    for (; count < chips.size() && chips[count].width <= width; ++count) width -= chips[count].width + kListingGap;
-    return count;
-}
 
 }  // namespace
 
@@ -62,11 +58,11 @@ bool CapListings::draw(Canvas& canvas, ServerId server, QRectF row) const {
         chips.push_back({name, isDisputed, canvas.widthOf(name, kListingType) + 2 * kListingMargin});
     }
     const auto moreWord = [](std::size_t count) { return QStringLiteral("+%1").arg(count); };
-    std::size_t shown = listingChipsThatFit(chips, row.width());
+    std::size_t shown = capChipsThatFit(chips, kListingGap, row.width());
     if (shown < chips.size()) {  // some are left out, and the disputed ones matter most
         std::stable_partition(chips.begin(), chips.end(), [](const ListingChip& chip) { return chip.isDisputed; });
-        shown = listingChipsThatFit(chips,
-                                    row.width() - canvas.widthOf(moreWord(chips.size()), kListingType) - kListingGap);
+        shown = capChipsThatFit(chips, kListingGap,
+                                row.width() - canvas.widthOf(moreWord(chips.size()), kListingType) - kListingGap);
     }
     if (shown == 0) return false;
     for (std::size_t i = 0; i < shown; ++i) {

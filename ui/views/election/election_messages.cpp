@@ -130,8 +130,8 @@ public:
             const QPointF across(-along.y() * 0.4, along.x() * 0.4);
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
             if (m_in.isPlain()) {
-                drawNamedVote(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
-                              way.pointAt(std::max(0.1, 0.9 * reached - 3.2 * place / way.length())));
+                drawNamedPacket(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
+                                way.pointAt(std::max(0.1, 0.9 * reached - 3.2 * place / way.length())));
                 continue;
             }
             beginMessage(m_canvas, m_in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
@@ -193,13 +193,8 @@ public:
             const double nearLearner = std::min(0.45, (widthOf(words) / 2 + 1.2) / m_zone.width);
             const double stretch = std::min(0.3, 1 - 2 * nearLearner);
             const double start = isToLeader ? nearLearner : 1 - nearLearner - stretch;
-            const QRectF pill =
-                takePlace(words, way.pointAt(start + stretch * shareOfWay(*packets.front(), m_in.cluster.now)));
-            if (pill.isNull()) continue;
-            beginMessage(m_canvas, m_in, *packets.front(), pill);
-            m_canvas.travels(way.p1(), way.p2());
-            m_canvas.box(pill, m_canvas.tinted(Ink::Sync), Edge::Normal, pill.height() / 2);
-            m_canvas.text(pill, {words}, kExchangeLabelType);
+            const double share = start + stretch * shareOfWay(*packets.front(), m_in.cluster.now);
+            drawNamedPacket(*packets.front(), words, way, way.pointAt(share));
         }
     }
 
@@ -268,16 +263,18 @@ private:
         const QString words = fieldsOfVote(m_in.server(packet.from.server())->vote);
         m_canvas.begin(keyOf("way of example"));
         m_canvas.arrow(way.p1(), way.p2(), candidateTone(m_canvas, packet.voteLeader).fill);
-        drawNamedVote(packet, words, way, way.pointAt((widthOf(words) / 2 + 0.5) / m_zone.width));
+        drawNamedPacket(packet, words, way, way.pointAt((widthOf(words) / 2 + 0.5) / m_zone.width));
     }
 
-    /// A newcomer cannot tell a vote by its color.
-    void drawNamedVote(const PacketView& packet, const QString& name, const QLineF& way, QPointF center) {
+    /// Draws a vote or a packet of the recovery as a pill. A newcomer cannot tell a vote by its color alone.
+    void drawNamedPacket(const PacketView& packet, const QString& name, const QLineF& way, QPointF center) {
         const QRectF pill = takePlace(name, center);
         if (pill.isNull()) return;
         beginMessage(m_canvas, m_in, packet, pill);
         m_canvas.travels(way.p1(), way.p2());
-        m_canvas.box(pill, candidateTone(m_canvas, packet.voteLeader), Edge::Thin, pill.height() / 2);
+        const bool isVote = packet.type == MessageType::Notification;
+        const Tone tone = isVote ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.tinted(Ink::Sync);
+        m_canvas.box(pill, tone, isVote ? Edge::Thin : Edge::Normal, pill.height() / 2);
         m_canvas.text(pill, {name}, kExchangeLabelType);
     }
 

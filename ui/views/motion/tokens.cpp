@@ -26,11 +26,11 @@ const Shape& mostColoredShapeOf(const ShapeGroup& thing) {
     return solid == thing.shapes.end() ? thing.shapes.front() : *solid;
 }
 
-ShapeGroup copyToken(const QRectF& from, const ShapeGroup& result) {
+ShapeGroup copyToken(const ShapeGroup& model, QPointF from, QPointF to) {
     ShapeGroup copy;
-    copy.bounds = bodyOf(result);
-    copy.shapes = result.shapes;
-    copy.route = {{from.center().x(), copy.bounds.center().y()}, copy.bounds.center()};
+    copy.bounds = bodyOf(model);
+    copy.shapes = model.shapes;
+    copy.route = {from, to};
     return copy;
 }
 
@@ -59,14 +59,11 @@ ShapeGroup iconToken(const char* name, const QRectF& from, const ShapeGroup& res
 }  // namespace
 
 ShapeGroup tokenOf(const Handover& handover, const ShapeGroup& origin, const ShapeGroup& result, double em) {
-    if (handover.way == Handover::Way::AlongRow) return copyToken(bodyOf(origin), result);
+    const QPointF from = bodyOf(origin).center(), to = bodyOf(result).center();
+    if (handover.way == Handover::Way::AlongRow) return copyToken(result, {from.x(), to.y()}, to);
     if (handover.way == Handover::Way::BelowRow) return dotToken(origin, bodyOf(result), em);
     if (handover.icon) return iconToken(handover.icon, bodyOf(origin), result, em);
-    ShapeGroup copy;
-    copy.bounds = bodyOf(origin);
-    copy.shapes = origin.shapes;
-    copy.route = {copy.bounds.center(), bodyOf(result).center()};
-    return copy;
+    return copyToken(origin, from, to);
 }
 
 ShapeGroup valueTagOf(const ShapeGroup& entry, const ShapeGroup& value, double em) {

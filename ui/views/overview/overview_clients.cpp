@@ -50,10 +50,7 @@ void drawLastCall(Canvas& canvas, const ViewInput& in, const ClientView& client,
 
 /// As small as its words allow. It sits where the wire meets its place, so that it grows without moving the wire.
 QRectF clientCardIn(const QRectF& place, QSizeF size, QPointF wireEnd) {
-    QRectF card = centeredAt(wireEnd, size.boundedTo(place.size()));
-    card.moveLeft(std::max(place.left(), std::min(card.left(), place.right() - card.width())));
-    card.moveTop(std::max(place.top(), std::min(card.top(), place.bottom() - card.height())));
-    return card;
+    return movedInto(place, centeredAt(wireEnd, size.boundedTo(place.size())));
 }
 
 double idleClientWidth(const Canvas& canvas, const ClientView& client, const QString& state) {

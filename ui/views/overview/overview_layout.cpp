@@ -206,9 +206,7 @@ void moveCard(Floor& floor, ServerId server, QPointF wanted) {
     }
     for (const double x : xs)
         for (const double y : ys) {
-            QRectF place = centeredAt({x, y}, card.size());
-            place.moveLeft(std::max(room.left(), std::min(place.left(), room.right() - place.width())));
-            place.moveTop(std::max(room.top(), std::min(place.top(), room.bottom() - place.height())));
+            const QRectF place = movedInto(room, centeredAt({x, y}, card.size()));
             const auto isInTheWay = [&](const auto& other) {
                 return other.first != server && grown(other.second, 1).intersects(place);
             };

@@ -42,5 +42,9 @@ inline QRectF grown(const QRectF& rect, double by) { return rect.adjusted(-by, -
 inline QRectF centeredAt(QPointF center, QSizeF size) {
     return {center - QPointF(size.width(), size.height()) / 2, size};
 }
+inline QRectF movedInto(const QRectF& room, const QRectF& rect) {
+    return {std::max(room.left(), std::min(rect.left(), room.right() - rect.width())),
+            std::max(room.top(), std::min(rect.top(), room.bottom() - rect.height())), rect.width(), rect.height()};
+}
 
 }  // namespace zab::overview

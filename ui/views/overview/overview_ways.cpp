@@ -75,9 +75,8 @@ void addSpotsAround(std::vector<Spot>& spots, const QRectF& card, QSizeF size, c
     constexpr double kBestWire = 5.4;
     if (size.width() > room.width() || size.height() > room.height()) return;
     const auto add = [&](double cost, double x, double y) {
-        QRectF place = centeredAt(card.center() + QPointF(x * outward.x(), y * outward.y()), size);
-        place.moveLeft(std::max(room.left(), std::min(place.left(), room.right() - size.width())));
-        place.moveTop(std::max(room.top(), std::min(place.top(), room.bottom() - size.height())));
+        const QRectF place =
+            movedInto(room, centeredAt(card.center() + QPointF(x * outward.x(), y * outward.y()), size));
         if (grown(place, 1).intersects(card)) return;
         const QLineF wire = wireBetween(place, card);
         const double slant = std::min(std::abs(wire.dx()), std::abs(wire.dy()));

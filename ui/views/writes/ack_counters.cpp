@@ -127,17 +127,14 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
             canvas.paragraph(note, ViewText::tr("Nothing can be written until a leader is elected."), softType(canvas));
         return;
     }
-    if (!in.shows(Detail::Acks)) {
-        drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
-        return drawLeaderTitle(canvas, in, *leader, 0, title);
-    }
+    drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
+    if (!in.shows(Detail::Acks)) return drawLeaderTitle(canvas, in, *leader, 0, title);
     const double least = panel.width() >= 18 || in.isPlain() ? 6.6 : 4.6, inside = panel.width() - 0.5;
     const auto columns = static_cast<std::size_t>(std::max(1.0, inside / least));
     std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
     std::erase_if(counters, [&in](const AckCounter& one) { return shownWriteName(in, one.proposal.zxid).isEmpty(); });
     const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
     drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0, title);
     if (counters.empty() && !in.isPlain() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
         canvas.paragraph(note,
