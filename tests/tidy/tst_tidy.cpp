@@ -296,7 +296,7 @@ Problems fileLength(const SourceFile& file) {
 /// Tests are free: their tables are long.
 Problems functionLength(const SourceFile& file) {
     if (!file.isCpp() || file.path.startsWith("tests/")) return {};
-    static const QRegularExpression notAFunction("^(namespace|struct|class|enum|union|extern|inline namespace|#|\\}|\\{)");
+    static const QRegularExpression notAFunction("^(namespace|struct|class|enum|union|extern|inline namespace|constexpr [^(]* = |#|\\}|\\{)");
     const QStringList code = codeLines(file);
     Problems problems;
     int start = -1;
