@@ -134,6 +134,10 @@ void GoalBar::refresh() {
     if (m_attempt == before) return;
     const bool isNew = m_attempt.challenge != before.challenge;
     if (isNew) m_note = Note::None, m_hintsShown = 0;
+    // After another move, "Keep trying" would read as a verdict on that move.
+    const bool saysKeepTrying =
+        m_note == Note::AboutImpossible && m_attempt.challenge && !m_attempt.challenge->isImpossible();
+    if (saysKeepTrying && m_attempt.moves != before.moves) m_note = Note::None;
     showAttempt();
     if (m_attempt.challenge && (isNew || (m_attempt.win && !before.win)))
         m_shell.messages.announce(m_goal->text() + u' ' +

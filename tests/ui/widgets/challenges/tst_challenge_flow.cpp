@@ -164,6 +164,12 @@ private slots:
         QVERIFY(button("write") && action("fault.crash").isEnabled() && !button("challenge.hint"));
     }
 
+    void keepTryingIsNoVerdictOnTheNextMove() {
+        open("new-leader");
+        perform("challenge.impossible, power S3");
+        QVERIFY2(!shown("goalText").contains("Keep trying"), qPrintable(shown("goalText")));
+    }
+
     void theHintsOfAnotherChallengeStartAtTheFirst() {
         open("new-leader");
         perform("challenge.hint");
