@@ -100,11 +100,16 @@ void GuideRun::follow() {
         return m_shell.messages.withdraw(kGuideMessage);
     }
     if (const auto& grade = m_entry->grade) {
-        // The student's own result comes first, so that "wrong" is not taken for their grade. No class sees it.
+        // The student's own result comes first and sets the color, so that the claim's truth is not taken for their
+        // grade. No class sees it.
         QStringList verdict{verdictOnClaim(*m_entry, *grade)};
-        if (m_guess && !m_shell.mode.layout().isPresenting()) verdict.prepend(resultOfGuess(*m_guess, *grade));
+        const char* tone = toneOfTruth(grade->truth);
+        if (m_guess && !m_shell.mode.layout().isPresenting()) {
+            verdict.prepend(resultOfGuess(*m_guess, *grade));
+            tone = grade->accepts(*m_guess) ? "right" : "wrong";
+        }
         captions.setClaim({tr("Claim: %1").arg(guideWords(m_entry->question)), lessonText(m_place.caption),
-                           paragraphText(verdict), toneOfTruth(grade->truth)});
+                           paragraphText(verdict), tone});
     } else {
         captions.setClaim({});
     }

@@ -141,6 +141,15 @@ private slots:
         }
     }
 
+    void aVerdictHasTheColorOfTheStudentsResult() {
+        begin();
+        QVERIFY(part<ShareCodes>().open("https://example.org/lab/#guide=old-leader-never"));
+        pageButton("guess2")->click();
+        playTo(2);
+        QVERIFY2(caption().startsWith("You got it. This claim is wrong."), qPrintable(caption()));
+        QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "right");
+    }
+
     void aClaimKeepsItsVerdictUntilItIsJudged() {
         begin();
         const GuideEntry& claim = *guideEntryNamed("old-leader-never");
