@@ -4,6 +4,7 @@
 #include "ui/drawing/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 
+#include <QLayout>
 #include <QPainter>
 #include <QResizeEvent>
 
@@ -42,7 +43,16 @@ HomeCard::Words HomeCard::words() const {
     Words all{block(text(), FontRole::Title, hasPicture ? em * 11 / 10 : ofPlainTitle),
               block(accessibleDescription(), FontRole::Body, em)};
     const int needed = all.title.box.height() + em / 4 + all.line.box.height();
-    all.title.box.moveTop(hasPicture ? height() - needed - em * 7 / 8 : (height() - needed) / 2);
+    // A line that would reach the button in the corner begins below it.
+    if (const auto* button = findChild<QAbstractButton*>(); button && !button->isHidden()) {
+        const QMargins margins = layout()->contentsMargins();
+        const QSize corner = button->sizeHint() + QSize(margins.right(), margins.top());
+        const QRect line =
+            QFontMetrics(all.line.font).boundingRect(all.line.box, Qt::TextWordWrap, accessibleDescription());
+        if (line.right() >= width() - corner.width()) all.leastTop = corner.height() - all.title.box.height() - em / 4;
+    }
+    const int centered = std::max(all.leastTop, (height() - needed) / 2);
+    all.title.box.moveTop(hasPicture ? height() - needed - em * 7 / 8 : centered);
     all.line.box.moveTop(all.title.box.bottom() + 1 + em / 4);
     return all;
 }
@@ -51,7 +61,8 @@ HomeCard::Words HomeCard::words() const {
 QSize HomeCard::minimumSizeHint() const {
     const int em = fontInfo().pixelSize();
     const Words all = words();
-    const int needed = (all.title.box | all.line.box).height() + (m_icon.isEmpty() ? em : 5 * em);
+    const int margins = m_icon.isEmpty() ? std::max(em, all.leastTop + em / 2) : 5 * em;
+    const int needed = (all.title.box | all.line.box).height() + margins;
     return (em * (m_icon.isEmpty() ? QSize(16, m_isPrimary ? 6 : 4) : QSize(8, 10))).expandedTo({0, needed});
 }
 
@@ -68,7 +79,7 @@ void HomeCard::paintEvent(QPaintEvent*) {
     painter.setBrush(theme.color(m_isPrimary ? Ink::Text : Ink::Surface));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 12, 12);
 
-    const auto [title, line] = words();
+    const auto [title, line, leastTop] = words();
     if (!m_icon.isEmpty()) {
         const int wordsTop = std::min(height() - em * 21 / 4, title.box.top() - em / 5);
         const QRectF picture(em * 0.6, em * 0.6, width() - em * 1.2, wordsTop - em * 0.6);

@@ -34,6 +34,7 @@ private:
     };
     struct Words {
         TextBlock title, line;
+        int leastTop = 0;
     };
 
     /// Wraps the texts to the current width.

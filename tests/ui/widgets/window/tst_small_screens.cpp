@@ -45,6 +45,18 @@ class TestSmallScreens : public PathWindow {
         return label->sizeHint().width() > label->width();
     }
 
+    /// A card of Home paints its own words, so only its pixels tell whether a button lies on them.
+    static bool coversWordsOfCard(const QWidget& button) {
+        QWidget* card = button.parentWidget();
+        if (!card->inherits("zab::HomeCard")) return false;
+        QImage alone(card->size(), QImage::Format_RGB32);
+        card->render(&alone, {}, {}, QWidget::DrawWindowBackground);
+        const QImage below = alone.copy(button.geometry());
+        QImage blank = below;
+        blank.fill(below.pixel(0, 0));
+        return below != blank;
+    }
+
     void judgeWidgets(const QWidget& top, QStringList& faults) const {
         if (top.size() != m_size) faults << nameOf(top) + " does not have the screen's size";
         for (const QWidget* widget : top.findChildren<QWidget*>()) {
@@ -59,6 +71,7 @@ class TestSmallScreens : public PathWindow {
             if (!isInside || (!scrolls(widget) && !top.rect().contains(place)))
                 faults << nameOf(*widget) + " is cut off";
             if (isTextCut(*widget)) faults << nameOf(*widget) + " has no room for its text";
+            if (coversWordsOfCard(*widget)) faults << nameOf(*widget) + " covers the words of its card";
         }
     }
 
@@ -131,6 +144,10 @@ private slots:
 
     void thePagesFit() {
         look("home");
+        StudyRecord::noteWon(courseChallenges().front(), 1, {});
+        StudyRecord::noteProblem(problemOf({Skill::Read, 1}, english), 0, true);
+        shell().refresh();
+        look("home-with-progress");
         trigger("faq");
         look("guide");
         trigger("sandbox.open");
