@@ -4946,7 +4946,7 @@
     </message>
     <message>
         <source>Your turn: %1 (no. %2)</source>
-        <translation>轮到你了：%1（第 %2 题）</translation>
+        <translation>轮到你了：%1（编号 %2）</translation>
     </message>
     <message>
         <source>We crash %1. Can clients still write through %2?</source>
