@@ -64,6 +64,7 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
 void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShown, RecipeHandover handover) {
     const bool isWide = row.width() > 60;
     const QString count = ViewText::tr("%1 of %2 woken").arg(handover.woken).arg(handover.waiting);
+    const QString briefCount = QStringLiteral("%1/%2").arg(handover.woken).arg(handover.waiting);
     const Type type{isWide ? TextSize::Body : TextSize::Small, isShown ? FontRole::Strong : FontRole::Body};
     const double nameWidth = isWide ? 17 : 16;
     const QRectF track(row.left() + nameWidth, row.top() + 0.15, isWide ? 26 : row.width() - nameWidth - 10,
@@ -75,7 +76,7 @@ void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShow
     canvas.box({track.topLeft(), QSizeF(std::max(0.3, track.width() * share), track.height())},
                {canvas.color(isHerd ? Ink::Down : Ink::Leading), {}, {}}, Edge::Thin, 0.3);
     QRectF rest(QPointF(track.right() + 0.7, row.top()), row.bottomRight());
-    rest.setLeft(rest.left() + canvas.text(rest, {count}, type) + 1);
+    rest.setLeft(rest.left() + canvas.text(rest, {count, briefCount}, type) + 1);
     canvas.text(rest, {isShown ? ViewText::tr("this lock") : ViewText::tr("counted separately"), {}}, softType(canvas));
 }
 
