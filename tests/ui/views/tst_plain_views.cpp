@@ -242,7 +242,8 @@ private slots:
         QVERIFY2(plain.contains(QRegularExpression("P ?/b P ?/c P ?/d COM /b COM /c COM /d")), qPrintable(plain));
         waiting.options.details = {};
         const QString full = textOf(sceneOf(ViewKind::Writes, waiting, kPhoneSize));
-        QVERIFY2(full.contains(QRegularExpression("P ?1.3 P ?1.4 P ?1.5 COM 1.3")), qPrintable(full));
+        // Outside a lesson, three messages must show. Whether the fourth fits depends on the system's text widths.
+        QVERIFY2(full.contains(QRegularExpression("P ?1.3 P ?1.4 P ?1.5 (COM 1.3|3 more)")), qPrintable(full));
     }
 };
 
