@@ -61,6 +61,7 @@ LessonTerminal::LessonTerminal(Shell& shell)
     row->addWidget(m_input, 1);
     m_output->setReadOnly(true);
     m_output->setUndoRedoEnabled(false);
+    m_output->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_output->setFocusPolicy(Qt::NoFocus);
     m_output->document()->setDocumentMargin(0);
     m_input->setMaxLength(kLongestLine);
@@ -321,7 +322,8 @@ bool LessonTerminal::takesKeyInLine(QKeyEvent& key) {
 
 bool LessonTerminal::eventFilter(QObject* watched, QEvent* event) {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Resize && watched == m_output)
+    // The viewport also narrows when the scroll bar appears, and the lines then wrap anew.
+    if (type == QEvent::Resize && watched == m_output->viewport())
         QMetaObject::invokeMethod(this, &LessonTerminal::scrollToNamedLine, Qt::QueuedConnection);
     if ((type != QEvent::ShortcutOverride && type != QEvent::KeyPress) || !isVisible()) return false;
     const QWidget* focus = m_shell.window.focusWidget();
