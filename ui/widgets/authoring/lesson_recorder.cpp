@@ -74,7 +74,7 @@ LessonRecorder::LessonRecorder(const Workbench& bench, Documents& documents, Win
       m_title(new QLineEdit),
       m_list(new QListWidget),
       m_editor(new LessonEntryEditor(m_draft)),
-      m_scroll(new QScrollArea),
+      m_scroll(scrollingArea()),
       m_away(wrappingLabel("away")),
       m_verdict(wrappingLabel("verdict")),
       m_status(wrappingLabel("status")),
@@ -97,9 +97,6 @@ void LessonRecorder::makeParts() {
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setUniformItemSizes(true);
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     auto* page = new QWidget;
     (new QVBoxLayout(page))->addWidget(m_editor);

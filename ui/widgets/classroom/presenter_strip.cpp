@@ -6,6 +6,7 @@
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QKeyEvent>
@@ -64,10 +65,7 @@ PresenterStrip::Part PresenterStrip::makePart(const char* name) {
     part.text->setTextFormat(Qt::PlainText);
     part.text->setWordWrap(true);
     part.text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    auto* scroll = new QScrollArea;  // A long note scrolls instead of enlarging the window.
-    scroll->setWidget(part.text);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
+    QScrollArea* scroll = scrollingArea(part.text);  // A long note scrolls instead of enlarging the window.
     scroll->setFocusPolicy(Qt::TabFocus);
     scroll->setStyleSheet(
         QStringLiteral("QScrollArea, QScrollArea > QWidget#qt_scrollarea_viewport { background: transparent; }"));

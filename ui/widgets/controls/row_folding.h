@@ -6,6 +6,7 @@
 
 class QBoxLayout;
 class QLabel;
+class QScrollArea;
 class QWidget;
 
 namespace zab {
@@ -19,5 +20,8 @@ void stackWideRows(QWidget& content, int width);
 
 /// Makes a label that wraps at whatever width it is given, so that a long path does not widen the window.
 QLabel* wrappingLabel(const char* name = "", Qt::TextFormat format = Qt::PlainText);
+
+/// Makes a frameless area that gives its content all of its room, and scrolls if that is not enough. Tab skips it.
+QScrollArea* scrollingArea(QWidget* content = nullptr);
 
 }  // namespace zab

@@ -4,6 +4,7 @@
 #include "ui/features/course/skills.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/words/text/engine_text.h"
 
@@ -81,11 +82,7 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     : QDialog(&window), m_study(study), m_sum(new QLabel) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("My progress"));
-    auto* scroll = new QScrollArea;
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidgetResizable(true);
-    scroll->setWidget(makeMap(appearance));
+    QScrollArea* scroll = scrollingArea(makeMap(appearance));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QPushButton* save = buttons->addButton(tr("Save to a file…"), QDialogButtonBox::ResetRole);
     save->setAutoDefault(false);

@@ -5,6 +5,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/words/text/recipe_table.h"
 
 #include <QCheckBox>
@@ -82,12 +83,8 @@ void RecipeForm::arrange() {
     // Fields shrink instead of wrapping, because Qt 6.4 misplaces wrapped rows in a form that has hidden ones.
     for (QWidget* field : std::initializer_list<QWidget*>{m_kind, m_watches, m_library, m_count, m_first})
         field->setMinimumWidth(3 * fontMetrics().height());
-    auto* scroll = new QScrollArea;
+    QScrollArea* scroll = scrollingArea(rows);
     scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget, #rows { background: transparent; }"));
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidgetResizable(true);
-    scroll->setWidget(rows);
 
     m_problem->setObjectName(QStringLiteral("problem"));
     m_problem->setTextFormat(Qt::PlainText);

@@ -5,6 +5,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/sandbox/ensemble_form.h"
 #include "ui/widgets/sandbox/ensemble_members.h"
@@ -58,11 +59,8 @@ QString invitationAtStartingState(const TraceFeed& feed) {
 }
 
 EnsemblePanel::EnsemblePanel(Shell& shell)
-    : m_bench(shell.bench), m_shell(shell), m_window(shell.window), m_scroll(new QScrollArea) {
+    : m_bench(shell.bench), m_shell(shell), m_window(shell.window), m_scroll(scrollingArea()) {
     const Workbench& bench = shell.bench;
-    m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
     column()->addWidget(m_scroll);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &EnsemblePanel::buildWhenFree);
     connect(&bench.appearance, &Appearance::themeChanged, this, &EnsemblePanel::applyTheme);

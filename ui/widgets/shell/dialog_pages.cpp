@@ -75,12 +75,8 @@ QScrollArea* turnIntoPage(QWidget& dialog) {
     auto* content = new QWidget;
     content->setLayout(dialog.layout());
     content->layout()->setSizeConstraint(QLayout::SetDefaultConstraint);
-    auto* page = new QScrollArea;
+    QScrollArea* page = scrollingArea(content);
     page->setObjectName(QLatin1String(kPageName));
-    page->setFrameShape(QFrame::NoFrame);
-    page->setFocusPolicy(Qt::NoFocus);
-    page->setWidgetResizable(true);
-    page->setWidget(content);
     auto* title = new ElidedLabel;
     title->setObjectName(QStringLiteral("title"));
     title->setText(dialog.windowTitle().remove(QLatin1String("[*]")));
