@@ -8,6 +8,7 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/pointer_watch.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/controls/run_plot.h"
 #include "ui/words/text/event_text.h"
 
@@ -28,7 +29,9 @@ double roundedForPlot(double value, double size) {
 
 PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
     : Card(parent), m_bench(bench), m_note(new ElidedLabel), m_whole(new QCheckBox) {
-    auto *plots = new QHBoxLayout, *bar = new QHBoxLayout;
+    auto* page = new QWidget;
+    auto *plots = new QHBoxLayout(page), *bar = new QHBoxLayout;
+    plots->setContentsMargins({});
     for (Cell& cell : m_cells) plots->addLayout(buildCell(cell), 1);
     QCustomPlot& lag = *m_cells[Lag].plot;
     lag.plotLayout()->addElement(1, 0, lag.legend);
@@ -42,7 +45,10 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
     lag.legend->setIconSize(10, 8);
     bar->addWidget(m_note, 1);
     bar->addWidget(m_whole);
-    column()->addLayout(plots, 1);
+    QScrollArea* area = scrollingArea(page);  // A phone stacks the plots, and has no room for all four.
+    area->viewport()->setAutoFillBackground(false);
+    page->setAutoFillBackground(false);
+    column()->addWidget(area, 1);
     column()->addLayout(bar);
     m_soon.setSingleShot(true);
     m_soon.setInterval(100);  // Ten pictures a second are enough while the run plays.
@@ -66,7 +72,8 @@ QLayout* PlotPanel::buildCell(Cell& cell) {
     QCustomPlot* plot = newRunPlot();
     cell = {new ElidedLabel, new ElidedLabel, plot, new QCPItemStraightLine(plot)};
     cell.name->setObjectName(QStringLiteral("soft"));
-    plot->setMinimumSize(90, 44);
+    cell.value->setStyleSheet(QStringLiteral("font-weight: 600;"));
+    plot->setMinimumSize(90, 100);
     plot->setFocusPolicy(Qt::StrongFocus);
     plot->setPlottingHints(QCP::phCacheLabels);
     plot->setNotAntialiasedElements(QCP::AntialiasedElements(QCP::aePlottables) | QCP::aeLegendItems);
@@ -112,7 +119,6 @@ void PlotPanel::retranslate() {
 void PlotPanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     for (Cell& cell : m_cells) {
-        cell.value->setFont(theme.font(FontRole::Strong, 1.1));
         applyThemeTo(*cell.plot, theme);
         const int line = QFontMetrics(cell.plot->xAxis->tickLabelFont()).height();
         cell.plot->axisRect()->setMargins(QMargins(line * 2 + 6, line + 4, line, 0));

@@ -66,6 +66,8 @@ class TestSmallScreens : public PathWindow {
                                 qobject_cast<const QLabel*>(widget);
             const auto* area = qobject_cast<const QScrollArea*>(widget);
             if (area && area->horizontalScrollBar()->maximum() > 0) faults << nameOf(*widget) + " is too wide";
+            if (widget->inherits("QCustomPlot") && widget->height() < 5 * widget->fontMetrics().height())
+                faults << widget->accessibleName() + " has no room for its axes";
             if (!isLeaf) continue;
             const bool isInside = widget->parentWidget()->rect().contains(widget->geometry());
             if (!isInside || (!scrolls(widget) && !top.rect().contains(place)))
