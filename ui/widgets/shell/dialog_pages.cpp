@@ -68,6 +68,7 @@ void stackCells(QGridLayout& grid) {
         if (QLayout* inner = cell->layout()) grid.addLayout(inner, row++, 0);
         else grid.addItem(cell, row++, 0);
     }
+    if (!grid.expandingDirections().testFlag(Qt::Vertical)) grid.setRowStretch(grid.count(), 1);
 }
 
 QScrollArea* turnIntoPage(QWidget& dialog) {
@@ -75,6 +76,8 @@ QScrollArea* turnIntoPage(QWidget& dialog) {
     auto* content = new QWidget;
     content->setLayout(dialog.layout());
     content->layout()->setSizeConstraint(QLayout::SetDefaultConstraint);
+    // If no part has a use for more height, the parts stay together at the top.
+    if (!content->layout()->expandingDirections().testFlag(Qt::Vertical)) content->layout()->setAlignment(Qt::AlignTop);
     QScrollArea* page = scrollingArea(content);
     page->setObjectName(QLatin1String(kPageName));
     auto* title = new ElidedLabel;

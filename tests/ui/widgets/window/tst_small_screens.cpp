@@ -57,6 +57,13 @@ class TestSmallScreens : public PathWindow {
         return below != blank;
     }
 
+    /// A label that takes the spare height of a page ends up far from the field that it names.
+    static bool isStretched(const QWidget& widget) {
+        constexpr int kMostSpare = 40;
+        const auto* label = qobject_cast<const QLabel*>(&widget);
+        return label && label->buddy() && label->height() > label->sizeHint().height() + kMostSpare;
+    }
+
     void judgeWidgets(const QWidget& top, QStringList& faults) const {
         if (top.size() != m_size) faults << nameOf(top) + " does not have the screen's size";
         for (const QWidget* widget : top.findChildren<QWidget*>()) {
@@ -73,6 +80,7 @@ class TestSmallScreens : public PathWindow {
             if (!isInside || (!scrolls(widget) && !top.rect().contains(place)))
                 faults << nameOf(*widget) + " is cut off";
             if (isTextCut(*widget)) faults << nameOf(*widget) + " has no room for its text";
+            if (isStretched(*widget)) faults << nameOf(*widget) + " is far from its field";
             if (coversWordsOfCard(*widget)) faults << nameOf(*widget) + " covers the words of its card";
         }
     }
