@@ -177,8 +177,9 @@ void PropertyPanel::fitColumns() {
     // The sentence gets most of what is left, and wraps; where it would be a few words, the group gives way.
     const int group = width(propertyGroupWord(PropertyGroup::Ensemble)), sentence = widest(propertySentence), source = widest(propertySource);
     take(PropertyModel::Group, left - group > 480 ? group : 0);
-    take(PropertyModel::Meaning, std::max(120, std::max(left * 2 / 3, std::min(sentence, left - source))));
-    take(PropertyModel::Source, std::max(60, left));  // the last column stretches, but does not shrink by itself
+    const bool hasRoom = left >= 180;  // A phone has none, and shows both in the details of a row.
+    take(PropertyModel::Meaning, hasRoom ? std::max(left * 2 / 3, std::min(sentence, left - source)) : 0);
+    take(PropertyModel::Source, hasRoom ? std::max(60, left) : 0);  // the last column stretches, but does not shrink by itself
     m_table->resizeRowsToContents();
 }
 

@@ -12,6 +12,7 @@
 
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTableView>
 
 using namespace zab;
 
@@ -75,6 +76,9 @@ class TestSmallScreens : public PathWindow {
             if (area && area->horizontalScrollBar()->maximum() > 0) faults << nameOf(*widget) + " is too wide";
             if (widget->inherits("QCustomPlot") && widget->height() < 5 * widget->fontMetrics().height())
                 faults << widget->accessibleName() + " has no room for its axes";
+            const auto* table = qobject_cast<const QTableView*>(widget);
+            if (table && table->horizontalScrollBar()->maximum() > 0 && !table->horizontalScrollBar()->isVisible())
+                faults << nameOf(*table->parentWidget()) + " has a column that cannot be reached";
             if (!isLeaf) continue;
             const bool isInside = widget->parentWidget()->rect().contains(widget->geometry());
             if (!isInside || (!scrolls(widget) && !top.rect().contains(place)))
