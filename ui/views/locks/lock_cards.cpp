@@ -63,7 +63,13 @@ void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status
     const bool fitsAlone = canvas.widthOf(status.full, type) <= line.width();
     // The eye follows the key from one holder to the next, so the longer words give way to it.
     const bool hasKey = QLatin1String(status.icon) == QLatin1String("key"), crowdsKey = hasKey && !fits(status.full);
-    const QString& words = (fitsAlone && !crowdsKey) || status.brief.isEmpty() ? status.full : status.brief;
+    QString words = (fitsAlone && !crowdsKey) || status.brief.isEmpty() ? status.full : status.brief;
+    // Rather than half of a word, a narrow plate shows its icon alone, or lighter letters from edge to edge.
+    if (canvas.widthOf(words, type) > line.width()) {
+        if (status.icon) words.clear();
+        type.font = FontRole::Body;
+        line.adjust(-0.2, 0, 0.2, 0);
+    }
     if (status.icon && fits(words)) {
         line.setLeft(line.left() + iconRoom);
         const double left = line.center().x() - canvas.widthOf(words, type) / 2;
@@ -80,7 +86,8 @@ void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status
 void drawLockCardHead(Canvas& canvas, const QRectF& head, const ClientView& client) {
     const QString id = clientWord(client.id);
     Type type{head.height() < 2.2 ? TextSize::Large : TextSize::Huge, FontRole::Strong};
-    if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
+    // Digits differ in width, but no client may look more important than the next.
+    if (canvas.widthOf(QString(id.size(), u'C'), type) > head.width()) type.size = TextSize::Body;
     const QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
     if (!client.alive || (!client.frozen && client.connected && !client.cut)) return;
     QString word = client.connected ? ViewText::tr("cut off") : ViewText::tr("disconnected");

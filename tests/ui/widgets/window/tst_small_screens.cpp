@@ -89,6 +89,14 @@ class TestSmallScreens : public PathWindow {
         }
     }
 
+    static void judgeLockCards(const StageScene& scene, QStringList& faults) {
+        for (const ShapeGroup& thing : scene.things) {
+            const auto state = std::ranges::find(thing.shapes, ShapeKind::Label, &Shape::kind);
+            if (thing.key.startsWith("lock part") && state != thing.shapes.end() && state->elided)
+                faults << QStringLiteral("the state of a lock's client reads \"%1\"").arg(state->text);
+        }
+    }
+
     /// Judges the newest dialog if one is open, and otherwise the window.
     void look(const QString& where) {
         QCoreApplication::processEvents();
@@ -100,6 +108,7 @@ class TestSmallScreens : public PathWindow {
         // Among other things, no text of the picture may be smaller than 12 px.
         if (dialogs.isEmpty() && stage().isVisible() && m_size.height() > m_size.width())
             faults << tests::faultsOf(stage().scene(), m_look.theme());
+        if (dialogs.isEmpty() && stage().isVisible()) judgeLockCards(stage().scene(), faults);
         for (const QString& fault : faults) m_faults << where + ": " + fault;
         if (const QString folder = qEnvironmentVariable("ZAB_SCREENS"); !folder.isEmpty())
             top.grab().save(QStringLiteral("%1/%2-%3-%4.png")
