@@ -41162,6 +41162,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
 <context>
     <name>zab::Practice</name>
     <message>
+        <source>Another</source>
+        <translation>再来一题</translation>
+    </message>
+    <message>
         <source>Another problem</source>
         <translation>再来一题</translation>
     </message>

@@ -92,7 +92,10 @@ void Practice::addProblems() {
                     const auto goOn = [this, next] { m_lessons.openInPlan(*next); };
                     give({*exerciseOfLesson()}, next ? std::function<void()>(goOn) : nullptr);
                 });
-    const auto label = [this] { return isAtEnd() || !m_then ? tr("Another problem") : tr("Skip"); };
+    const auto label = [this] {
+        if (!isAtEnd() && m_then) return tr("Skip");
+        return m_shell.mode.layout().isSmall ? tr("Another") : tr("Another problem");
+    };
     const auto isOffered = [this] { return isShown() && !(isAtEnd() && m_then); };
     actions.add({.id = "problem.skip",
                  .label = label,

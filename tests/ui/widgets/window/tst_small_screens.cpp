@@ -250,6 +250,8 @@ private slots:
             follow("problem=" + id + "&seed=7");
             look(id + "-question");
             QVERIFY(poll().takesVotes());
+            // The title may take two lines, and needs the room more than the buttons beside it do.
+            QVERIFY(shell().frame.findChild<ElidedLabel*>("title")->width() > m_size.width() / 3);
             press(poll().question()->right == 0 ? Qt::Key_2 : Qt::Key_1);
             look(id + "-answer");
             if (!action("question.why").isEnabled()) continue;
