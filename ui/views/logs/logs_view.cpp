@@ -105,13 +105,14 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const ServerView* leader = shownLeader(in);
 
     drawHeading(canvas, roster.title, ViewText::tr("Logs"), {}, "log");
+    // The commit point comes first, so that its line passes behind the name of an epoch.
+    drawCommitPoint(canvas, in, columns, lineOf(roster.heading, 0, std::min(1.6, roster.heading.height() - 0.1)),
+                    lanes);
     const double band = std::min(1.7, roster.columnHeads.height() - 0.1);
     drawEpochBands(
         canvas, in, columns,
         lineOf(roster.columnHeads, roster.columnHeads.height() - band - 0.1, band).adjusted(0, 0, -tag - 0.3, 0),
         lanes);
-    drawCommitPoint(canvas, in, columns, lineOf(roster.heading, 0, std::min(1.6, roster.heading.height() - 0.1)),
-                    lanes);
     for (const LogRow& row : rows) {
         const QRectF& lane = roster.rowOf(row.server->id)->lane;
         drawLogCells(canvas, in, row, columns,

@@ -97,6 +97,17 @@ class TestSmallScreens : public PathWindow {
         }
     }
 
+    static bool strikesOutEpoch(const StageScene& scene) {
+        QList<QRectF> names;
+        for (const ShapeGroup& thing : scene.things) {
+            if (thing.key.startsWith("epoch") && !thing.shapes.empty()) names << thing.shapes.back().rect;
+            if (!thing.key.startsWith("commit point")) continue;
+            const QLineF line(thing.shapes.front().points.first(), thing.shapes.front().points.last());
+            return std::ranges::any_of(names, [&line](const QRectF& name) { return lineCrosses(line, name); });
+        }
+        return false;
+    }
+
     /// Judges the newest dialog if one is open, and otherwise the window.
     void look(const QString& where) {
         QCoreApplication::processEvents();
@@ -109,6 +120,7 @@ class TestSmallScreens : public PathWindow {
         if (dialogs.isEmpty() && stage().isVisible() && m_size.height() > m_size.width())
             faults << tests::faultsOf(stage().scene(), m_look.theme());
         if (dialogs.isEmpty() && stage().isVisible()) judgeLockCards(stage().scene(), faults);
+        if (strikesOutEpoch(stage().scene())) faults << "the commit point's line crosses the name of an epoch";
         for (const QString& fault : faults) m_faults << where + ": " + fault;
         if (const QString folder = qEnvironmentVariable("ZAB_SCREENS"); !folder.isEmpty())
             top.grab().save(QStringLiteral("%1/%2-%3-%4.png")
