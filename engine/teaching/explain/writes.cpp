@@ -352,9 +352,8 @@ const Event* Write::wipeOfQuorum(const Explainer& q) const {
 }
 
 Facts Write::origin(const Explainer& q) const {
-    const ClientId client = q.ownerOf(txn        ? txn->session
-                                      : proposed ? fields::Proposal{{*proposed}}.session()
-                                                 : SessionId());
+    if (!txn && !proposed) return {};
+    const ClientId client = q.ownerOf(txn ? txn->session : fields::Proposal{{*proposed}}.session());
     if (!client) return {};
     if (!txn) {
         const fields::Proposal proposal{{*proposed}};
