@@ -3,6 +3,12 @@
 import assert from "node:assert/strict";
 import { inBrowsers, until } from "./site.js";
 
+async function swipeUp(tab, x, y) {
+    await tab.page.touchscreen.touchStart(x, y);
+    for (let moved = 10; moved <= 80; moved += 10) await tab.page.touchscreen.touchMove(x, y - moved);
+    await tab.page.touchscreen.touchEnd();
+}
+
 inBrowsers((test) => {
     test("the browser keeps its keys", async (visit) => {
         const tab = await visit.open("#lesson=1");
@@ -117,18 +123,13 @@ inBrowsers((test) => {
         for (const name of ["QTextBrowser", "QTextBrowser", "QTreeWidget"]) {
             const [x, y] = await phone.place(name);
             const shown = await phone.page.screenshot();
-            await phone.page.touchscreen.touchStart(x, y + 40);
-            for (let moved = 10; moved <= 80; moved += 10) await phone.page.touchscreen.touchMove(x, y + 40 - moved);
-            await phone.page.touchscreen.touchEnd();
+            await swipeUp(phone, x, y + 40);
             if (name === "QTreeWidget") await until(async () => String(shown) !== String(await phone.page.screenshot()), "the list to scroll");
         }
         assert.deepEqual(await texts(), before); // The same entry is still chosen.
 
         await phone.app("trigger", "home");
-        const [left, top] = await phone.place("path");
-        await phone.page.touchscreen.touchStart(left, top);
-        for (let moved = 10; moved <= 80; moved += 10) await phone.page.touchscreen.touchMove(left, top - moved);
-        await phone.page.touchscreen.touchEnd();
+        await swipeUp(phone, ...await phone.place("path"));
         assert.ok((await phone.rest()).isHome); // The card under the finger was not clicked.
 
         const laptop = await visit.open("#guide=old-leader-never");
@@ -140,6 +141,17 @@ inBrowsers((test) => {
         await laptop.page.mouse.move(x, y, { steps: 5 });
         await laptop.page.mouse.up();
         await laptop.rest();
+    });
+
+    // This needs a page of its own, because Qt ignores a swipe while an earlier one still glides in the same place.
+    test("a swipe scrolls a panel, which is built before the app adapts its widgets to the page", async (visit) => {
+        const phone = await visit.open("", { viewport: { width: 360, height: 640, hasTouch: true, isMobile: true } });
+        await phone.app("trigger", "sandbox.open");
+        await phone.rest();
+        await phone.app("trigger", "show.plot");
+        const [, top] = await phone.place("QCustomPlot");
+        await swipeUp(phone, ...await phone.place("zab::PlotPanel"));
+        await until(async () => (await phone.place("QCustomPlot"))[1] < top, "the plots to scroll");
     });
 
     for (const [hour, stops] of [["first", 10], ["second", 11]]) {
