@@ -219,8 +219,11 @@ bool QuestionWalk::leadOn() {
     const BranchInfo& prepared = preparedRunOf(progress.branch, progress.branches);
     const bool presents = m_shell.mode.layout().isPresenting();
     if (&prepared != &progress.branch) {
-        if (presents)
-            afterShowing(prepared, read, [this, read] { pose(askedAfter(read) ? *askedAfter(read) : all().back()); });
+        const auto poseNext = [this, read] {
+            const auto* next = askedAfter(read);
+            pose(next ? *next : all().back());
+        };
+        if (presents) afterShowing(prepared, read, poseNext);
         return presents;
     }
     if (!question && (!presents || all().empty())) return false;
