@@ -214,6 +214,8 @@ void Shell::addPanel(PanelSpec spec) {
     actions.add(std::move(action), [this, isView, id = spec.id, widget = spec.widget] {
         if (!isView && isShown(id) && (mode.state().isPresenting() || widget->isAncestorOf(window.focusWidget())))
             return hide(id);
+        // A phone has room for one panel, and the side panel would stay in front.
+        if (!isView && mode.layout().isSmall) hide(std::string(mode.layout().sideDrawer));
         show(id);
         emit panelEntered(widget);
     });

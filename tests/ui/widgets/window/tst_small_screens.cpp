@@ -204,6 +204,11 @@ private slots:
         }
     }
 
+    void aChosenPanelTakesThePlaceOfTheDetails() {
+        for (const char* id : {"sandbox.open", "details", "show.console"}) trigger(id);
+        QVERIFY(shell().isShown("console"));
+    }
+
     void eachDialogFillsTheScreenAndCloses() {
         trigger("sandbox.open");
         trigger("write");
