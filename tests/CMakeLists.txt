@@ -183,11 +183,13 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
     add_dependencies(tst_docs zablab screenshot)
     add_dependencies(tst_screenshots zablab)
     add_dependencies(tst_exported_symbols zablab screenshot)
-    # Files that earlier releases wrote, and every form of their command line.
-    foreach(release IN ITEMS format-3 c357f677 fa970200 99cb5843 4d606d23 16d64c38 78a8a5af 4b636281)
+    # Each set of files that an earlier release stored is one test.
+    file(GLOB storedSets CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/compat" "${CMAKE_CURRENT_SOURCE_DIR}/compat/*/facts.py")
+    foreach(facts IN LISTS storedSets)
+        get_filename_component(release "${facts}" DIRECTORY)
         string(MAKE_C_IDENTIFIER tst_${release} name)
         add_custom_target(${name} DEPENDS zab zablab)
-        add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/${release}/check.py" $<TARGET_FILE:zab>)
+        add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/run.py" $<TARGET_FILE:zab> ${release})
     endforeach()
     # Makes the system calls of a test's own zab process fail. It is loaded before a sanitizer's runtime.
     if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
