@@ -31,17 +31,18 @@ void Branches::restoreEnsemble(int id) {
 }
 
 // The order is taken from the same numbers as an id, so a later branch still comes last, and after its parent.
+// A removed ensemble keeps its place, because Undo may bring it back.
 void Branches::swapEnsembles(int one, int other) {
     if (!m_all.contains(one) || !m_all.contains(other) || std::min(one, other) == BranchInfo::kLesson) return;
-    const auto orderOfEnsemble = [&](const BranchInfo& branch) {
-        const int root = rootOf(branch.id);
-        if (root == one) return orderOf(other);
-        return orderOf(root == other ? one : root);
+    std::map<std::pair<int, int>, int> inNewOrder;
+    const auto place = [&](int id, int root) {
+        if (root == one || root == other) root = root == one ? other : one;
+        if (id != BranchInfo::kLesson) inNewOrder[{orderOf(root), orderOf(id)}] = id;
     };
-    std::vector<BranchInfo> all = infos();
-    std::ranges::stable_sort(all, {}, orderOfEnsemble);
-    for (const BranchInfo& branch : all)
-        if (branch.id != BranchInfo::kLesson) m_order[branch.id] = m_nextId++;
+    for (const auto& [id, branch] : m_all) place(id, rootOf(id));
+    for (const auto& [root, members] : m_removed)
+        for (const auto& [id, branch] : members) place(id, root);
+    for (const auto& [order, id] : inNewOrder) m_order[id] = m_nextId++;
 }
 
 }  // namespace zab

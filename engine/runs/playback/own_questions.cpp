@@ -153,6 +153,24 @@ private:
     std::vector<OwnQuestion> m_questions;
 };
 
+/// Something follows the last question: an action or, in a run without any, the course that its starting state takes.
+bool hasPreparedAnswer(const BranchInfo& run) {
+    const std::vector<StoredQuestion> questions = storedQuestionsOf(run);
+    if (questions.empty()) return false;
+    const StoredQuestion& last = questions.back();
+    return last.isTitle || (run.deeds.empty() ? run.end > last.at.time : run.deeds.back().step >= last.at.step);
+}
+
+/// The branch has only inherited its questions, from a run that answers them.
+bool isWhatIf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
+    const auto parent = std::ranges::find(all, branch.parent, &BranchInfo::id);
+    const auto isInherited = [&branch](const StoredQuestion& question) {
+        return branch.deeds.empty() || question.at.step <= branch.deeds.front().step;
+    };
+    return parent != all.end() && hasPreparedAnswer(*parent) &&
+           std::ranges::all_of(storedQuestionsOf(branch), isInherited);
+}
+
 }  // namespace
 
 bool OwnQuestion::isAnsweredBy(const Verdict& verdict) const {
@@ -185,27 +203,26 @@ const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchI
 }
 
 const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
+    const int ensemble = ensembleOf(branch, all).id;
     const BranchInfo* best = &branch;
+    std::pair<std::size_t, bool> mostWorth{0, true};
     for (const BranchInfo& other : all) {
-        const bool isOfSameEnsemble = ensembleOf(other, all).id == ensembleOf(branch, all).id;
-        if (isOfSameEnsemble && storedQuestionsOf(other).size() > storedQuestionsOf(*best).size()) best = &other;
+        if (!hasOwnQuestions(other) || ensembleOf(other, all).id != ensemble || isWhatIf(other, all)) continue;
+        const std::pair worth(storedQuestionsOf(other).size(), hasPreparedAnswer(other));
+        if (worth > mostWorth) best = &other, mostWorth = worth;
     }
-    return *best;
+    return best->id == branch.id ? branch : *best;
 }
 
 std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
     std::vector<const BranchInfo*> runs = runsOfSandbox(all, shown);
     if (std::ranges::none_of(all, hasOwnQuestions)) return runs;
-    const auto worthOf = [](const BranchInfo& run) {
-        return std::tuple(storedQuestionsOf(run).size(), !run.deeds.empty(), run.end);
-    };
     std::map<int, const BranchInfo*> byEnsemble;
     for (const BranchInfo* run : runs) byEnsemble[ensembleOf(*run, all).id] = run;
     for (const BranchInfo& branch : all) {
         const BranchInfo& root = ensembleOf(branch, all);
         if (!hasOwnQuestions(branch) || root.id == BranchInfo::kLesson || root.wasLesson) continue;
-        const BranchInfo*& best = byEnsemble[root.id];
-        if (!best || (best != &shown && worthOf(*best) < worthOf(branch))) best = &branch;
+        if (const BranchInfo*& run = byEnsemble[root.id]; run != &shown) run = &preparedRunOf(branch, all);
     }
     runs.clear();
     for (const BranchInfo& root : all)

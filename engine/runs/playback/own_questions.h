@@ -51,7 +51,8 @@ std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch);
 /// Returns the branch at the root of the tree that `branch` belongs to.
 const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);
 
-/// Returns the branch of the same ensemble that has the most questions. A tie goes to `branch` itself.
+/// Returns the oldest branch of the same ensemble that has the most questions and their answers, so never a what-if.
+/// Without any questions, it is `branch` itself.
 const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);
 
 /// Returns runsOfSandbox(), and every other ensemble that has a question. Each is there with its prepared run.

@@ -12,10 +12,20 @@
 #include <QEvent>
 #include <QListWidget>
 #include <QMenu>
+#include <QMouseEvent>
 
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+QString shortTextOf(const StoredQuestion& question) {
+    constexpr qsizetype kLongest = 60;
+    const QString text = QString::fromStdString(question.text).simplified();
+    return text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text;
+}
+
+}  // namespace
 
 LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget), m_edit(new FrameButton) {
     addActions();
@@ -32,14 +42,10 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
     row->addWidget(m_list, 1);
     row->addWidget(m_edit, 0, Qt::AlignTop);
 
-    const auto goToRow = [this](const QListWidgetItem* item) {
-        const QVariant index = item->data(Qt::UserRole);
-        if (!index.isValid()) return;
-        const Row chosen = m_rows.at(index.toUInt());
-        m_shell.part<QuestionWalk>().goTo(runOf(chosen), chosen.question.step());
-    };
-    connect(m_list, &QListWidget::itemPressed, this, goToRow);
-    connect(m_list, &QListWidget::itemActivated, this, goToRow);
+    m_list->viewport()->installEventFilter(this);
+    connect(m_list, &QListWidget::itemPressed, this, &LectureList::goToRow);
+    connect(m_list, &QListWidget::itemActivated, this, &LectureList::goToRow);
+    connect(m_list, &QListWidget::itemSelectionChanged, &shell.actions, &Actions::refresh);
     connect(m_list, &QWidget::customContextMenuRequested, this,
             [this, &menu](QPoint place) { menu.popup(m_list->viewport()->mapToGlobal(place)); });
     connect(&shell, &Shell::refreshed, this, &LectureList::follow);
@@ -49,6 +55,21 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
         if (!std::exchange(presented, presents) && presents && !m_rows.empty()) m_shell.hide("future");
     });
     hide();
+}
+
+void LectureList::goToRow(const QListWidgetItem* item) {
+    const Row chosen = m_rows.at(item->data(Qt::UserRole).toUInt());
+    m_shell.part<QuestionWalk>().goTo(runOf(chosen), chosen.question.step());
+}
+
+// A heading stands for the first question of its example.
+bool LectureList::eventFilter(QObject* /*watched*/, QEvent* event) {
+    if (event->type() != QEvent::MouseButtonPress) return false;
+    const QListWidgetItem* item = m_list->itemAt(static_cast<QMouseEvent*>(event)->position().toPoint());
+    if (!item || item->data(Qt::UserRole).isValid()) return false;
+    m_list->setCurrentRow(m_list->row(item) + 1);
+    goToRow(m_list->currentItem());
+    return true;
 }
 
 void LectureList::addActions() {
@@ -63,8 +84,9 @@ void LectureList::addActions() {
     add("lecture.reword", QT_TRANSLATE_NOOP("Shell", "Reword this question…"), 1, hasQuestion,
         [this] { m_shell.part<ResultChooser>().reword(runOf(*current()), current()->question); });
     add("lecture.remove", QT_TRANSLATE_NOOP("Shell", "Remove this question"), 2, hasQuestion, [this] {
-        const StoredQuestion& question = current()->question;
-        m_shell.part<ResultChooser>().store(runOf(*current()), {{}, question.at, question.isTitle});
+        const Row row = *current();
+        m_shell.part<ResultChooser>().store(BranchInfo(runOf(row)), {{}, row.question.at, row.question.isTitle});
+        sayDeleted(tr("The question “%1” was removed.").arg(shortTextOf(row.question)));
     });
     add(
         "lecture.earlier", QT_TRANSLATE_NOOP("Shell", "Move this example up"), 11,
@@ -82,16 +104,20 @@ void LectureList::follow() {
     for (const BranchInfo* run : m_shell.part<QuestionWalk>().examples())
         for (StoredQuestion& question : storedQuestionsOf(*run)) rows.push_back({run->id, std::move(question)});
     if (rows != m_rows) {
+        m_list->clear();
         m_rows = std::move(rows);
         showRows();
+        m_shell.actions.refresh();
     }
-    const Row* row = current();
-    for (int i = 0; i < m_list->count(); ++i) {
-        QListWidgetItem* item = m_list->item(i);
-        const QVariant index = item->data(Qt::UserRole);
-        if (!index.isValid() || &m_rows.at(index.toUInt()) != row || item->isSelected() || m_list->hasFocus()) continue;
-        m_list->setCurrentItem(item);
-    }
+    // The highlight follows the wall when that changes, and otherwise stays where the user has put it.
+    if (m_shell.bench.feed.waits()) return;
+    const Row* row = reached();
+    const std::optional<Row> now = row ? std::optional(*row) : std::nullopt;
+    if (std::exchange(m_reached, now) == now) return;
+    for (int i = 0; i < m_list->count(); ++i)
+        if (const QVariant index = m_list->item(i)->data(Qt::UserRole);
+            index.isValid() && &m_rows.at(index.toUInt()) == row)
+            m_list->setCurrentRow(i);
     if (!row) m_list->clearSelection();
 }
 
@@ -100,6 +126,7 @@ void LectureList::showRows() {
     m_edit->setText(tr("Edit, move, or delete"));
     m_list->setAccessibleName(tr("Your questions"));
     m_list->clear();
+    m_reached.reset();
     int examples = 0;
     for (uint i = 0; i < m_rows.size(); ++i) {
         if (i == 0 || m_rows[i].run != m_rows[i - 1].run) {
@@ -118,6 +145,14 @@ void LectureList::changeEvent(QEvent* event) {
 }
 
 const LectureList::Row* LectureList::current() const {
+    const QListWidgetItem* item = m_list->selectedItems().value(0);
+    const Row* row = m_list->isVisible() && item ? &m_rows.at(item->data(Qt::UserRole).toUInt()) : reached();
+    // The actions ask before the rows have followed a batch.
+    const bool isThere = row && !m_shell.isOpening() && findBy(m_shell.progress().branches, row->run, &BranchInfo::id);
+    return isThere ? row : nullptr;
+}
+
+const LectureList::Row* LectureList::reached() const {
     const Progress& progress = m_shell.progress();
     if (m_rows.empty() || m_shell.isOpening()) return nullptr;
     const int run = preparedRunOf(progress.branch, progress.branches).id;
@@ -140,7 +175,7 @@ const BranchInfo* LectureList::neighbor(int distance) const {
     const std::vector<const BranchInfo*> examples = m_shell.part<QuestionWalk>().examples();
     const auto own = std::ranges::find(examples, current()->run, &BranchInfo::id);
     const std::ptrdiff_t place = own - examples.begin() + distance;
-    return place >= 0 && place < std::ssize(examples) ? *(examples.begin() + place) : nullptr;
+    return own != examples.end() && place >= 0 && place < std::ssize(examples) ? *(examples.begin() + place) : nullptr;
 }
 
 int LectureList::ensembleIdOf(const BranchInfo& run) const { return ensembleOf(run, m_shell.progress().branches).id; }
@@ -167,9 +202,13 @@ void LectureList::deleteExample() {
     };
     remove();
     m_shell.part<EditHistory>().note({restore, remove, next, true});
+    sayDeleted(tr("The example with “%1” was deleted.").arg(shortTextOf(storedQuestionsOf(run).front())));
+}
+
+void LectureList::sayDeleted(const QString& text) {
     QAction& undo = m_shell.actions.action("undo");
     m_shell.messages.post({"deleted",
-                           tr("The example was deleted."),
+                           text,
                            UserMessage::Level::Hint,
                            UserMessage::Until::NextRequest,
                            {{QCoreApplication::translate("Shell", "Undo"), [&undo] { undo.trigger(); }}}});

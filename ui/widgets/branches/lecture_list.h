@@ -7,6 +7,7 @@
 #include <QWidget>
 
 class QListWidget;
+class QListWidgetItem;
 
 namespace zab {
 
@@ -21,6 +22,7 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     struct Row {
@@ -33,7 +35,11 @@ private:
     void follow();
     void showRows();
     /// Returns the row of the question on the wall, or else of the last one before it in the shown example.
+    const Row* reached() const;
+    /// An edit acts on the highlighted row. While the list is out of sight, it acts on the reached one.
     const Row* current() const;
+    void goToRow(const QListWidgetItem* item);
+    void sayDeleted(const QString& text);
     const BranchInfo& runOf(const Row& row) const;
     /// Returns the example so many places from the current one, or nullptr.
     const BranchInfo* neighbor(int distance) const;
@@ -45,6 +51,7 @@ private:
     QListWidget* m_list;
     FrameButton* m_edit;
     std::vector<Row> m_rows;
+    std::optional<Row> m_reached;
 };
 
 }  // namespace zab

@@ -19,14 +19,14 @@ QuestionWalk::QuestionWalk(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .needsSimulator = true},
                       [this] { goTo(*examples().front(), 0); });
     connect(&shell, &Shell::refreshed, this, &QuestionWalk::refresh);
-    connect(&shell.documents, &Documents::viewWanted, this, [this] { m_isJustOpened = true; });
+    connect(&shell.documents, &Documents::viewWanted, this, [this] { m_isJustOpened = m_owesGreeting = true; });
     connect(&shell.bench.client, &LabClient::asked, this, [this] {
         m_isJustOpened = false;
         m_arrival = {};
     });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
         m_posed = kWhicheverIsHere;
-        m_revealedForecast = kNone;
+        m_revealedForecast = m_hidden = kNone;
     });
 }
 
@@ -59,8 +59,18 @@ void QuestionWalk::refresh() {
     const OwnQuestion* question = reached();
     if (!question) m_posed = kNone;
     else if (m_posed == kWhicheverIsHere || hasNewsSince(*question)) m_posed = question->start.step;
-    if (const std::function<void()> arrival = std::exchange(m_arrival, {})) arrival();
-    else if (m_isJustOpened) greetOpenedLecture();
+    if (!question || question->start.step != m_hidden) m_hidden = kNone;
+    if (const std::function<void()> arrival = std::exchange(m_arrival, {})) {
+        arrival();
+        m_shell.actions.refresh();
+    } else if (m_isJustOpened) {
+        greetOpenedLecture();
+    }
+}
+
+void QuestionWalk::hideQuestion() {
+    m_hidden = shown()->start.step;
+    m_shell.refresh();
 }
 
 const OwnQuestion* QuestionWalk::reached() const {
@@ -106,7 +116,7 @@ bool QuestionWalk::showsEarlierAnswer() const {
 const OwnQuestion* QuestionWalk::shown() const {
     const OwnQuestion* question = m_arrival ? nullptr : reached();
     if (question && showsEarlierAnswer()) question = question == all().data() ? nullptr : std::prev(question);
-    return question && !question->text.empty() ? question : nullptr;
+    return question && !question->text.empty() && question->start.step != m_hidden ? question : nullptr;
 }
 
 bool QuestionWalk::isAtStart() const {
@@ -287,6 +297,7 @@ void QuestionWalk::pose(const OwnQuestion& question) {
     else if (question.follows != kNoEvent) m_shell.bench.client.ask(SeekToResult{{start.step}});
     else m_shell.bench.client.ask(SeekToPlace{start});
     m_posed = start.step;
+    m_hidden = kNone;
     m_arrival = [] {};  // The caption stays empty until the run is there.
 }
 
@@ -346,6 +357,7 @@ void QuestionWalk::greetOpenedLecture() {
         m_isJustOpened = false;
         return goTo(*runs.front(), 0);
     }
+    if (!std::exchange(m_owesGreeting, false)) return;
     QAction& start = m_shell.actions.action("lecture.start");
     m_shell.messages.post(
         {"lecture",

@@ -44,7 +44,9 @@ public:
     /// Calls `then` at once, unless the run is playing to a result of the shown question. That is shown first.
     void finishResult(std::function<void()> then);
     /// A question that starts where the run is appears at once, in the place of the earlier answer.
-    void showNewQuestion() { m_posed = kWhicheverIsHere; }
+    void showNewQuestion() { m_posed = kWhicheverIsHere, m_hidden = kNone; }
+    /// Takes the shown question off the screen until the walk comes to it again. The document stays as it is.
+    void hideQuestion();
 
 private:
     static constexpr std::int64_t kNone = -1, kWhicheverIsHere = -2;
@@ -82,10 +84,10 @@ private:
     /// One point of a run can be both an answer and the start of the next question. The class has read the question
     /// that starts at this step.
     std::int64_t m_posed = kWhicheverIsHere;
-    std::int64_t m_revealedForecast = kNone;
+    std::int64_t m_revealedForecast = kNone, m_hidden = kNone;
     /// The questions of another run are known only when that run is shown, and then this is called.
     std::function<void()> m_arrival;
-    bool m_isJustOpened = false;
+    bool m_isJustOpened = false, m_owesGreeting = false;
 };
 
 }  // namespace zab

@@ -4,6 +4,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <algorithm>
 
@@ -30,11 +31,15 @@ void undoAction(Shell& shell) {
         action && std::ranges::any_of(shell.progress().branch.choices, [&](const ResultChoice& choice) {
             return choice.isEdited() && choice.at.step > action->last.step;
         });
+    QStringList said;
+    // The picture does not change if the action lay ahead.
+    if (action && action->before.step >= shell.bench.feed.view()->step)
+        said << QCoreApplication::translate("Shell", "Undid a later action: %1.").arg(nameOfTaken(*action, shell));
+    if (hasEdit) said << QCoreApplication::translate("Shell", "The result that you edited is kept in a pinned branch.");
     shell.bench.client.undo();
     shell.part<EditHistory>().noteUndoneActions(1);
-    if (!hasEdit) return;
-    const QString text = QCoreApplication::translate("Shell", "The result that you edited is kept in a pinned branch.");
-    shell.messages.post({"sandbox", text, UserMessage::Level::Hint, UserMessage::Until::NextRequest});
+    if (said.isEmpty()) return;
+    shell.messages.post({"sandbox", paragraphText(said), UserMessage::Level::Hint, UserMessage::Until::NextRequest});
 }
 
 // Home is one key, and easily pressed by mistake.

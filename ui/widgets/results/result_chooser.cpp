@@ -206,15 +206,19 @@ void ResultChooser::ask(bool isAboutResult) {
     openOverWindow(*dialog, m_shell);
 }
 
-// A question under which nothing has happened yet is removed instead.
+// A question under which nothing has happened is removed instead. One whose answer lies ahead only leaves the screen.
 void ResultChooser::dismiss() {
-    const QuestionWalk& questions = m_shell.part<QuestionWalk>();
+    auto& questions = m_shell.part<QuestionWalk>();
     const ClusterView& view = *m_shell.bench.feed.view();
     const OwnQuestion& question = *questions.shown();
-    StoredQuestion end{kNoQuestion, {view.step, view.now}};
-    if (questions.isAtStart()) end = {{}, question.titled.value_or(question.start), question.titled.has_value()};
-    else if (view.step >= question.end) return m_shell.actions.action("run.next").trigger();
-    store(m_shell.progress().branch, end);
+    const bool isAtStart = questions.isAtStart();
+    if (!isAtStart && view.step >= question.end) return m_shell.actions.action("run.next").trigger();
+    const auto liesAhead = [&view](const OwnQuestion::Result& one) { return one.verdict->step > view.step; };
+    const bool isPrepared = m_shell.progress().actsLater || std::ranges::any_of(question.results, liesAhead);
+    const bool isEditing = !isAtStart && !m_shell.mode.layout().isPresenting();
+    if ((isPrepared && !isEditing) || (isAtStart && question.titled)) return questions.hideQuestion();
+    store(m_shell.progress().branch,
+          isAtStart ? StoredQuestion{{}, question.start} : StoredQuestion{kNoQuestion, {view.step, view.now}});
 }
 
 void ResultChooser::reword(const BranchInfo& run, const StoredQuestion& question) {
