@@ -18,7 +18,10 @@ Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
         m_claim.reset();
         follow({});
     });
-    connect(&client, &LabClient::startedOver, this, [this] { m_tallies.clear(); });
+    connect(&client, &LabClient::startedOver, this, [this] {
+        // The document keeps the votes on a lesson in a branch, but those on a claim are only here.
+        std::erase_if(m_tallies, [](const auto& each) { return !each.second.isOfClaim || each.second.total() == 0; });
+    });
 }
 
 void Poll::setClaim(const std::optional<Claim>& claim) {
@@ -41,6 +44,7 @@ void Poll::follow(const std::optional<Asking>& asking) {
     m_tally = asking ? &m_tallies[asking->question] : &m_none;
     if (asking && m_tally->round == 0) {
         m_tally->round = ++m_rounds;
+        m_tally->isOfClaim = isOfClaim();
         const auto& kept = m_feed.progress().branch.votes;
         if (const auto saved = kept.find(asking->question->askedStep); saved != kept.end())
             std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()),
@@ -50,9 +54,13 @@ void Poll::follow(const std::optional<Asking>& asking) {
     emit changed();
 }
 
-int Poll::total() const {
-    return std::accumulate(m_tally->hands.begin(), m_tally->hands.end(), 0) +
-           std::accumulate(m_tally->phones.begin(), m_tally->phones.end(), 0);
+int Poll::Tally::total() const {
+    return std::accumulate(hands.begin(), hands.end(), 0) + std::accumulate(phones.begin(), phones.end(), 0);
+}
+
+bool Poll::hasVotes(const std::shared_ptr<const Question>& question) const {
+    const auto tally = m_tallies.find(question);
+    return tally != m_tallies.end() && tally->second.total() > 0;
 }
 
 void Poll::setHands(std::size_t option, int count) {
@@ -71,7 +79,7 @@ void Poll::setPhones(quint64 round, const std::vector<int>& counts) {
 
 void Poll::voteAgain() {
     if (!question()) return;
-    *m_tally = {++m_rounds};
+    *m_tally = {.round = ++m_rounds, .isOfClaim = isOfClaim()};
     noteVotes();
 }
 

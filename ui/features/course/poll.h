@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The votes of the class for each question. They are kept when the run steps back, and cleared when it restarts.
+// The votes of the class for each question. They are kept when the run steps back. A lesson that starts over asks
+// again.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -58,7 +59,8 @@ public:
     int hands(std::size_t option) const { return m_tally->hands.at(option); }
     /// Hands and phones.
     int votes(std::size_t option) const { return hands(option) + m_tally->phones.at(option); }
-    int total() const;
+    int total() const { return m_tally->total(); }
+    bool hasVotes(const std::shared_ptr<const Question>& question) const;
 
     /// Hands count only while takesVotes() is true. Phones count until the reveal, so that a late tap is not lost.
     void setHands(std::size_t option, int count);
@@ -73,7 +75,9 @@ private:
     struct Tally {
         quint64 round = 0;
         std::array<int, kMostOptions> hands{}, phones{};
-        bool revealed = false;
+        bool revealed = false, isOfClaim = false;
+
+        int total() const;
     };
     void follow(const std::optional<Asking>& asking);
     /// Stores the changed votes in the document.

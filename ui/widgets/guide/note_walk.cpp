@@ -10,12 +10,27 @@
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+Question questionOn(const GuideEntry& claim) {
+    Question question;
+    question.text = guideWords(claim.question).toStdString();
+    question.reveal = verdictOnClaim(claim, *claim.grade).toStdString();
+    for (const Truth truth : {Truth::Right, Truth::HalfRight, Truth::Wrong})
+        question.choices.push_back({truthWord(truth).toStdString(), {}});
+    question.right = static_cast<std::size_t>(claim.grade->truth);
+    return question;
+}
+
+}  // namespace
 
 NoteWalk::NoteWalk(Shell& shell, GuideRun& run) : QObject(&shell), m_shell(shell), m_run(run) {
     addActions();
     shell.part<RunActions>().addWalk(*this);
     connect(&shell, &Shell::refreshed, this, &NoteWalk::follow);
-    connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] { m_questions.clear(); });
+    connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
+        for (const auto& [claim, question] : m_questions) *question = questionOn(*claim);
+    });
     connect(&shell.part<StudyMode>(), &StudyMode::claimJudged, this,
             [this](std::size_t option) { m_run.judge(static_cast<Truth>(option)); });
 }
@@ -39,7 +54,8 @@ void NoteWalk::addActions() {
 
 void NoteWalk::begin(std::optional<GuideTopic> section, const GuideEntry* first) {
     m_section = section;
-    m_questions.clear();
+    // A claim can be asked afresh, unless that would lose votes.
+    std::erase_if(m_questions, [this](const auto& asked) { return !m_shell.part<Poll>().hasVotes(asked.second); });
     m_run.openInWalk(first ? *first : *claimsOfNote(section).front());
 }
 
@@ -56,18 +72,6 @@ bool NoteWalk::isAtClaim() const {
     return progress.beat < m_run.place().answer && isAtCaption && !progress.playing;
 }
 
-const std::shared_ptr<const Question>& NoteWalk::questionOn(const GuideEntry& claim, const ClaimGrade& grade) {
-    std::shared_ptr<const Question>& known = m_questions[&claim];
-    if (known) return known;
-    Question question;
-    question.text = guideWords(claim.question).toStdString();
-    question.reveal = verdictOnClaim(claim, grade).toStdString();
-    for (const Truth truth : {Truth::Right, Truth::HalfRight, Truth::Wrong})
-        question.choices.push_back({truthWord(truth).toStdString(), {}});
-    question.right = static_cast<std::size_t>(grade.truth);
-    return known = std::make_shared<const Question>(std::move(question));
-}
-
 void NoteWalk::follow() {
     if (m_run.isInWalk() && (m_shell.isOpening() || m_shell.bench.feed.waits())) return;
     const Progress& progress = m_shell.progress();
@@ -75,7 +79,9 @@ void NoteWalk::follow() {
     std::optional<Poll::Claim> asked;
     if (claim && claim->grade && progress.beat > 0) {
         const Asking::Stage stage = isAtClaim() ? Asking::Stage::Open : Asking::Stage::Playing;
-        asked = Poll::Claim{Asking{questionOn(*claim, *claim->grade), stage}};
+        std::shared_ptr<Question>& question = m_questions[claim];
+        if (!question) question = std::make_shared<Question>(questionOn(*claim));
+        asked = Poll::Claim{Asking{question, stage}};
         if (progress.beat >= m_run.place().answer) asked->asking.stage = Asking::Stage::Revealed;
         if (const std::optional<Truth> other = claim->grade->alsoAccepted)
             asked->alsoAccepted = static_cast<std::size_t>(*other);
@@ -97,7 +103,7 @@ bool NoteWalk::goOn(Stride stride) {
         if (isOver) m_run.openInWalk(*m_run.shown());
         return isOver;
     }
-    if (progress.beat >= m_run.place().answer) {
+    if (progress.beat >= m_run.place().answer || progress.broken) {
         if (const GuideEntry* next = neighbor(1)) m_run.openInWalk(*next);
         else emit ended(m_section);
     } else if (stride == Stride::Step) {

@@ -37,13 +37,12 @@ private:
     /// Returns the claim so many places from the shown one, or nullptr if that is outside the walk.
     const GuideEntry* neighbor(int distance) const;
     bool isAtClaim() const;
-    const std::shared_ptr<const Question>& questionOn(const GuideEntry& claim, const ClaimGrade& grade);
 
     Shell& m_shell;
     GuideRun& m_run;
     std::optional<GuideTopic> m_section;
-    /// The votes of the class last as long as these questions do.
-    std::map<const GuideEntry*, std::shared_ptr<const Question>> m_questions;
+    /// The votes of the class last as long as these questions do, so another language rewords them in place.
+    std::map<const GuideEntry*, std::shared_ptr<Question>> m_questions;
 };
 
 }  // namespace zab
