@@ -103,6 +103,7 @@ struct ShapeGroup {
     QString tip;                   ///< tooltip; empty = name and state
     std::vector<Shape> shapes;
     QString key = {};              ///< the same thing in another scene has the same key; see Motion
+    QString parent = {};           ///< the key of the thing that it is drawn on, and moves with
     QPolygonF route = {};          ///< of a message: its lane, from the sender to the receiver
     int queue = 0;                 ///< neighbors with the same number are cells of one queue, the first out first
     bool isBackdrop = false;       ///< no step dims it

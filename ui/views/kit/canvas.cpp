@@ -97,6 +97,11 @@ void Canvas::begin(const QString& key, const HitTarget& target, const QRectF& bo
     thing.bounds = toPixels(bounds);
 }
 
+void Canvas::endParent(const QString& key) {
+    for (auto part = m_scene.things.rbegin(); part != m_scene.things.rend() && part->key != key; ++part)
+        part->parent = key;
+}
+
 void Canvas::describe(const QString& name, const QString& state) {
     if (!m_hasWords) return;
     m_scene.things.back().name = name;

@@ -82,6 +82,8 @@ public:
     /// scenes move from one to the other, and a thing with a new key fades in. A thing with a target can be clicked
     /// inside `bounds`.
     void begin(const QString& key, const HitTarget& target = {}, const QRectF& bounds = {});
+    /// All that was begun after the thing with that key is drawn on it, and moves with it.
+    void endParent(const QString& key);
     /// For screen readers and tooltips. Check hasWords() first if the words are costly.
     void describe(const QString& name, const QString& state = {});
     /// The step is about this thing: it gets a halo, and all others are dimmed. Edge::Bold implies this.

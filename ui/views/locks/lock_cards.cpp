@@ -162,9 +162,9 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
                         recipePartSentence(recipe, *column.part));
     drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(in, recipe, *column.part) : QString(),
                   &placeOfKey);
-    if (!obeys) return;
-    drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
-    if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
+    if (obeys) drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
+    if (obeys && column.part) drawLockButton(canvas, picture, *column.part, client, button);
+    canvas.endParent(keys::card(client.id));
 }
 
 /// A client of a live ensemble is known only by its znode. That the first in line holds the lock is inferred.

@@ -158,6 +158,15 @@ void Changes::askForTime(Schedule& schedule) const {
     }
 }
 
+double Changes::Change::glidedAt(double ms, double atMs) const {
+    return softShareOf(ms, makesRoom ? atMs - kGlideMs : atMs, kGlideMs);
+}
+
+QPointF Changes::Change::wayOfParent(const ShapeGroup& part) const {
+    const ShapeGroup* from = part.parent.isEmpty() ? nullptr : movedFrom.value(part.parent);
+    return from ? still.find(part.parent)->bounds.center() - from->bounds.center() : QPointF();
+}
+
 std::optional<ShapeGroup> Changes::shownAt(const ShapeGroup& thing, std::span<const std::size_t> active,
                                            const Schedule& schedule, double ms) const {
     ShapeGroup shown = thing;
@@ -165,10 +174,10 @@ std::optional<ShapeGroup> Changes::shownAt(const ShapeGroup& thing, std::span<co
         const Change& change = m_changes[i];
         const double atMs = schedule.msOf(i);
         const bool isPast = atMs <= ms;
-        if (const ShapeGroup* from = change.movedFrom.value(thing.key)) {
-            const double glided = softShareOf(ms, change.makesRoom ? atMs - kGlideMs : atMs, kGlideMs);
-            shiftThing(shown, *from, *change.still.find(thing.key), isPast ? glided - 1 : glided);
-        }
+        const double glided = change.glidedAt(ms, atMs) - (isPast ? 1 : 0);
+        if (const ShapeGroup* from = change.movedFrom.value(thing.key))
+            shiftThing(shown, *from, *change.still.find(thing.key), glided);
+        else shown.translate(change.wayOfParent(thing) * glided);
         if (!isPast && change.displaced.contains(thing.key))
             shown.opacity *= 1 - softShareOf(ms, atMs - kGlideMs, kFadeMs);
         if (isPast && change.appearing.contains(thing.key)) shown.opacity *= softShareOf(ms, atMs, kFadeMs);
@@ -207,6 +216,7 @@ void Changes::addTo(StageScene& frame, const Schedule& schedule, double ms,
             if (absence == 1) continue;
             ShapeGroup& ghost = frame.things.emplace_back(*thing);
             makePartlyAbsent(ghost, travels ? thing->route.last() : thing->bounds.center(), absence);
+            ghost.translate(m_changes[i].wayOfParent(*thing) * m_changes[i].glidedAt(ms, schedule.msOf(i)));
         }
     std::ranges::move(inFront, std::back_inserter(frame.things));
 }

@@ -32,6 +32,11 @@ private:
         QSet<QString> displaced = {};  ///< These leave early, because another thing glides into their place.
         bool makesRoom = false;        ///< A message turns into a new thing, so the others have glided away by then.
         bool isSeen = false;
+
+        /// Returns the share of their way that its things have covered, if its still comes at `atMs`.
+        double glidedAt(double ms, double atMs) const;
+        /// A part that comes or goes has no way of its own, and takes that of the thing it is drawn on.
+        QPointF wayOfParent(const ShapeGroup& part) const;
     };
     void addChange(Change change, const QSet<QString>& continued, const QSet<int>& fedServers);
     std::optional<ShapeGroup> shownAt(const ShapeGroup& thing, std::span<const std::size_t> active,
