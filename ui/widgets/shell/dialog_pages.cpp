@@ -21,7 +21,7 @@
 namespace zab {
 namespace {
 
-constexpr const char* kPageName = "dialogPage";
+constexpr const char *kPageName = "dialogPage", *kOwnSize = "sizeBeforePage";
 
 bool isDialog(const QWidget& widget) {
     const Qt::WindowType type = widget.windowType();
@@ -48,10 +48,8 @@ void makeNarrow(QWidget& part, int width) {
         list->setMinimumContentsLength(kLettersOfList);
     }
     if (auto* form = qobject_cast<QFormLayout*>(part.layout())) form->setRowWrapPolicy(QFormLayout::WrapAllRows);
-    if (auto* buttons = qobject_cast<QDialogButtonBox*>(&part)) {
-        if (QPushButton* close = buttons->button(QDialogButtonBox::Close)) close->hide();  // The title row has one.
-        if (buttons->sizeHint().width() > width) buttons->setOrientation(Qt::Vertical);
-    }
+    if (auto* buttons = qobject_cast<QDialogButtonBox*>(&part); buttons && buttons->sizeHint().width() > width)
+        buttons->setOrientation(Qt::Vertical);
 }
 
 /// Puts all cells into one column, in the order of reading.
@@ -93,9 +91,28 @@ QScrollArea* turnIntoPage(QWidget& dialog) {
     grid->addWidget(title, 0, 0);
     grid->addWidget(close, 0, 1);
     grid->addWidget(page, 1, 0, 1, 2);
-    for (QWidget* part : std::initializer_list<QWidget*>{title, close, page}) part->show();
+    page->show();
     if (focus) focus->setFocus();
     return page;
+}
+
+void setTitleRowVisible(QWidget& dialog, bool isVisible) {
+    for (const int column : {0, 1})
+        static_cast<QGridLayout*>(dialog.layout())->itemAtPosition(0, column)->widget()->setVisible(isVisible);
+    for (const QDialogButtonBox* buttons : dialog.findChildren<QDialogButtonBox*>())
+        if (QPushButton* close = buttons->button(QDialogButtonBox::Close)) close->setVisible(!isVisible);
+}
+
+/// A page becomes a window of its earlier size again. Rows that were stacked stay so.
+void leaveScreen(QWidget& dialog) {
+    const QSize size = dialog.property(kOwnSize).toSize();
+    if (!size.isValid()) return;
+    dialog.setProperty(kOwnSize, {});
+    setTitleRowVisible(dialog, false);
+    dialog.windowHandle()->setFlag(Qt::FramelessWindowHint, false);
+    dialog.setMinimumSize(0, 0);
+    dialog.setMaximumSize(QWIDGETSIZE_MAX, QWIDGETSIZE_MAX);
+    dialog.resize(size);
 }
 
 }  // namespace
@@ -103,23 +120,30 @@ QScrollArea* turnIntoPage(QWidget& dialog) {
 DialogPages::DialogPages(QWidget& window, const WindowMode& mode, QObject* parent)
     : QObject(parent), m_window(window), m_mode(mode) {
     qApp->installEventFilter(this);
+    connect(&mode, &WindowMode::changed, this, [this, size = QSize()]() mutable {
+        if (std::exchange(size, m_mode.state().size) == m_mode.state().size) return;
+        for (QWidget* dialog : openDialogsOf(m_window)) fit(*dialog);
+    });
 }
 
 bool DialogPages::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() != QEvent::Show && event->type() != QEvent::Resize) return false;
-    auto* widget = qobject_cast<QWidget*>(watched);
-    if (!widget || !widget->isWindow()) return false;
-    const QList<QWidget*> dialogs = m_mode.layout().isSmall ? openDialogsOf(m_window) : QList<QWidget*>();
-    for (QWidget* dialog : dialogs)
-        if (widget == &m_window || (widget == dialog && event->type() == QEvent::Show)) fillScreen(*dialog);
+    auto* widget = event->type() == QEvent::Show ? qobject_cast<QWidget*>(watched) : nullptr;
+    if (widget && widget->isWindow() && openDialogsOf(m_window).contains(widget)) fit(*widget);
     return false;
+}
+
+void DialogPages::fit(QWidget& dialog) const {
+    if (m_mode.layout().isSmall) fillScreen(dialog);
+    else leaveScreen(dialog);
 }
 
 // A message box keeps to the screen on its own, and the system draws some dialogs, which have no layout.
 void DialogPages::fillScreen(QWidget& dialog) const {
     if (qobject_cast<QMessageBox*>(&dialog) || !dialog.layout() || !dialog.windowHandle()) return;
     auto* page = dialog.findChild<QScrollArea*>(QLatin1String(kPageName), Qt::FindDirectChildrenOnly);
+    if (!dialog.property(kOwnSize).isValid()) dialog.setProperty(kOwnSize, dialog.size());
     if (!page) page = turnIntoPage(dialog);
+    setTitleRowVisible(dialog, true);
     constexpr int kMargins = 40;
     const int width = m_window.width() - kMargins;
     for (QWidget* part : page->findChildren<QWidget*>()) makeNarrow(*part, width);

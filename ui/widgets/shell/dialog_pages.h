@@ -18,6 +18,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void fit(QWidget& dialog) const;
     void fillScreen(QWidget& dialog) const;
 
     QWidget& m_window;
