@@ -26853,6 +26853,10 @@ Screenshots: %1, saved in %2</source>
         <source>Auto-switch</source>
         <translation>自动切换视图</translation>
     </message>
+    <message>
+        <source>Undid a later action: %1.</source>
+        <translation>已撤销后面的一个操作：%1。</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -38824,6 +38828,14 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>All supported files (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch *.zabprogress)</source>
         <translation>所有支持的文件 (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch *.zabprogress)</translation>
     </message>
+    <message>
+        <source>Save a file that reproduces it</source>
+        <translation>保存可复现该错误的文件</translation>
+    </message>
+    <message>
+        <source>ZabLab had an internal error, but your work is safe and you can continue.</source>
+        <translation>ZabLab 发生了内部错误，但你的内容没有丢失，可以继续使用。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Documents</name>
@@ -40114,8 +40126,12 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>例 %1</translation>
     </message>
     <message>
-        <source>The example was deleted.</source>
-        <translation>已删除这个例子。</translation>
+        <source>The question “%1” was removed.</source>
+        <translation>已删除问题“%1”。</translation>
+    </message>
+    <message>
+        <source>The example with “%1” was deleted.</source>
+        <translation>已删除包含“%1”的例子。</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/desktop.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/widgets/window/application.h"
 #include "ui/words/text/language.h"
 #include "ui/drawing/theme/icons.h"
 #include "ui/features/course/study_record.h"
@@ -88,6 +89,7 @@ int openWindow(const Options& options) {
     window.part<DocumentActions>().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));
     showWindow(window, options.pictures);
     goTo(window, options.pictures);
+    SafetyNet::shared().setOn(true);
     return QApplication::exec();
 }
 
@@ -104,7 +106,7 @@ int main(int argc, char** argv) {
     // The platform has to be chosen before the application exists.
     if (options.wantsPictures() && !qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     qInstallMessageHandler(quietWhileOpening);
-    const QApplication app(argc, argv);
+    const Application app(argc, argv);
     qInstallMessageHandler(nullptr);
     if (options.checkDisplay) return 0;
     QGuiApplication::setDesktopFileName(QStringLiteral("zablab"));

@@ -40,6 +40,22 @@ QJsonArray shownTexts() {
     return texts;
 }
 
+/// Lets a check fail the next time that the widget is painted.
+class FailingPaint : public QObject {
+public:
+    explicit FailingPaint(QWidget& widget) : QObject(&widget) {
+        widget.installEventFilter(this);
+        widget.update();
+    }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (event->type() == QEvent::Paint) watched->removeEventFilter(this);
+        ZAB_CHECK(event->type() != QEvent::Paint);
+        return false;
+    }
+};
+
 QJsonObject stateOf(const Shell& shell) {
     const ClusterView& view = *shell.bench.feed.view();
     QJsonArray leaders;
@@ -55,6 +71,7 @@ QJsonObject stateOf(const Shell& shell) {
             {"isModified", shell.documents.isModified()},
             {"title", shell.documents.title()},
             {"caption", shell.part<CaptionBar>().caption()},
+            {"heading", shell.part<CaptionBar>().forClass().heading},
             {"lessonStep", shell.progress().beat},
             {"step", static_cast<qint64>(view.step)},
             {"digest", QString::number(shell.bench.feed.trace().digest(), 16)},
@@ -136,6 +153,10 @@ void offerProbe(Shell& shell) {
         auto* action = shell.actions.findChild<QAction*>(id[0].toString());
         if (action) action->trigger();
         return action != nullptr;
+    });
+    offer("failInPainting", [&shell](const QJsonArray&) {
+        new FailingPaint(shell.part<TwinStages>().stage());
+        return QJsonValue();
     });
     offer("closeDialogs", [&shell](const QJsonArray&) {
         for (QWidget* window : QApplication::topLevelWidgets())

@@ -8,6 +8,7 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/window/application.h"
 #include "ui/widgets/window/main_window.h"
 #include "ui/words/text/language.h"
 
@@ -66,7 +67,7 @@ int main(int argc, char** argv) {
     QCoreApplication::setOrganizationName(QStringLiteral("ZabLab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));
     static int argumentCount = argc;
-    new QApplication(argumentCount, argv);
+    new Application(argumentCount, argv);
     const QJsonObject start = platform::page::call("start").toObject();
     addDownloadedFonts();
     QGuiApplication::setWindowIcon(coloredIcon(QStringLiteral("zablab")));
@@ -75,6 +76,7 @@ int main(int argc, char** argv) {
     applyLook(*look, start);
 
     auto* window = new MainWindow(*look, installPageServices);
+    SafetyNet::shared().setOn(true);
     emit window->shell().restoringSettings();
     offerProbe(window->shell());
     openFirstRun(window->shell(), start);

@@ -11,7 +11,7 @@ constexpr std::int64_t kGrainsOfPlot = 1000, kMostPlotSamples = 20'000;
 
 PlotFeed::PlotFeed(LabClient& client, const TraceFeed& feed, std::function<void()> onChange)
     : m_client(client), m_feed(feed), m_onChange(std::move(onChange)) {
-    QObject::connect(&feed, &TraceFeed::traceCleared, &m_job, [this] { forgetAfter(usec(-1)); });
+    QObject::connect(&feed, &TraceFeed::runEnded, &m_job, [this] { forgetAfter(usec(-1)); });
     QObject::connect(&feed, &TraceFeed::viewChanged, &m_job, [&] { take(*feed.view(), feed.progress().branch); });
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/runtime/host/engine_thread.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/safety_net.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,9 +45,15 @@ void TraceFeed::take() {
 
 bool TraceFeed::waits() const { return m_engine.posted() > m_answered; }
 
+// A listener that fails must not leave the feed with half of a batch.
+template <class Signal, class... Arguments>
+void TraceFeed::tell(Signal signal, const Arguments&... arguments) {
+    SafetyNet::run([&] { (this->*signal)(arguments...); });
+}
+
 bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     m_answered = std::max(m_answered, batch.answered);
-    for (const auto& answer : batch.answers) answer();
+    for (const auto& answer : batch.answers) SafetyNet::run(answer);
     if (batch.run < currentRun) {
         ++m_stale;
         return false;
@@ -62,7 +69,7 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     if (batch.run != m_run) {
         m_run = batch.run;
         m_trace = Trace();
-        emit traceCleared();
+        tell(&TraceFeed::runEnded);
     }
     const bool progressed = m_progress != batch.progress;
     m_progress = std::move(batch.progress);   // whoever hears of events or of the view may ask for it
@@ -72,11 +79,12 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     if (batch.view) {
         m_view = std::move(batch.view);
         m_movement = std::move(batch.movement);
-        emit viewChanged();
+        tell(&TraceFeed::viewChanged);
     }
-    if (progressed) emit progressChanged();
-    for (const Notice& n : batch.notices) emit noticed(n);
-    emit batchArrived();
+    if (progressed) tell(&TraceFeed::progressChanged);
+    for (const Notice& n : batch.notices) tell(&TraceFeed::noticed, n);
+    tell(&TraceFeed::batchArrived);
+    tell(&TraceFeed::batchHeard);
     return true;
 }
 
@@ -86,11 +94,11 @@ void TraceFeed::updateEvents(Batch& batch) {
     const EventId first = elsewhere ? 0 : batch.first;
     if (first < m_trace.size()) {
         m_trace.moveTo(std::max(first, m_trace.firstKept()), Digest());
-        emit eventsUndone(first);
+        tell(&TraceFeed::eventsUndone, first);
     }
     m_trace = std::move(batch.trace);
-    if (m_trace.firstKept() > 0) emit eventsForgotten(m_trace.firstKept());
-    if (const EventId from = std::max(first, m_trace.firstKept()); from < m_trace.size()) emit eventsAppended(from, m_trace.size());
+    if (m_trace.firstKept() > 0) tell(&TraceFeed::eventsForgotten, m_trace.firstKept());
+    if (const EventId from = std::max(first, m_trace.firstKept()); from < m_trace.size()) tell(&TraceFeed::eventsAppended, from, m_trace.size());
 }
 
 }  // namespace zab

@@ -44,7 +44,7 @@ public:
 
 signals:
     // In this order, once a batch each at most (noticed: once a notice).
-    void traceCleared();
+    void runEnded();                                             ///< the batch is of another run, and the trace is empty
     void eventsUndone(zab::EventId size);                        ///< events from `size` on are gone
     void eventsForgotten(zab::EventId first);                    ///< events before `first` cannot be read any more
     void eventsAppended(zab::EventId first, zab::EventId end);   ///< first..end-1 are new
@@ -52,9 +52,12 @@ signals:
     void progressChanged();
     void noticed(const zab::Notice& notice);
     void batchArrived();
+    void batchHeard();                                           ///< by all listeners, even if one has failed
 
 private:
     explicit TraceFeed(TraceFeed* shown);
+    template <class Signal, class... Arguments>
+    void tell(Signal signal, const Arguments&... arguments);
     void takeSoon();
     void take();
     void updateEvents(Batch& batch);

@@ -3,6 +3,7 @@
 #include "engine/core/platform/browser.h"
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/files/document_actions.h"
+#include "ui/widgets/files/error_report.h"
 #include "ui/widgets/files/export_process.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/shell/features.h"
@@ -63,6 +64,7 @@ void installFiles(Shell& shell) {
     if constexpr (platform::kHasProcesses) shell.addForSimulator([&shell] { addExportByProcess(shell); });
     new ShareCodes(shell);
     new FinderFiles(shell);
+    addErrorReport(shell);
     if (!platform::kIsBrowser) addQuit(shell);
     shell.addQuitGuard([&shell, files](const std::function<void()>& agreed) {
         if (shell.documents.isModified()) files->askToSave(agreed);

@@ -92,7 +92,7 @@ ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(paren
     connect(&m_zkCli, &ZkCliDriver::printed, this, &ConsolePanel::printZkCli);
     connect(&m_zkCli, &ZkCliDriver::interrupted, this, &ConsolePanel::returnWaiting);
     connect(&m_bench.client, &LabClient::runOpened, this, &ConsolePanel::returnWaiting);
-    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] {
+    connect(&m_bench.feed, &TraceFeed::runEnded, this, [this] {
         m_asked.clear();
         m_replaced = m_bench.feed.progress();
     });

@@ -146,7 +146,7 @@ void EventPanel::build() {
 }
 
 void EventPanel::connectFeed() {
-    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] {
+    connect(&m_bench.feed, &TraceFeed::runEnded, this, [this] {
         m_model.clear();
         m_following = true;   // another run
     });

@@ -119,7 +119,7 @@ void TreePanel::build() {
         fillServers();
         if (!m_soon->isActive()) m_soon->start();
     });
-    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] { m_first = true; });
+    connect(&m_bench.feed, &TraceFeed::runEnded, this, [this] { m_first = true; });
     connect(&m_bench.feed, &TraceFeed::eventsUndone, this, [this] { m_shownAt = kNoEvent; });
     connect(&m_bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (what & Lens::TreeServerChange) update(true);

@@ -40,7 +40,7 @@ Announcer::Announcer(Shell& shell, const CaptionBar& captions)
     m_pause.setSingleShot(true);
     m_pause.setInterval(kAnnouncementPauseMs);
     connect(&m_pause, &QTimer::timeout, this, &Announcer::speak);
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
+    connect(&bench.feed, &TraceFeed::runEnded, this, [this] { m_heard = 0, m_unexplained.reset(); });
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
     connect(&bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasBatch = true; });
     connect(&shell, &Shell::refreshed, this, [this, &shell] {  // The caption is up to date by then.

@@ -73,6 +73,9 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
     offerOptions();
     connect(&poll, &Poll::changed, this, &QuestionActions::followPoll);
     connect(&shell, &Shell::refreshed, this, &QuestionActions::showMessage);
+    connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
+        if (m_shell.messages.find("voting")) m_hasExplainedVoting = false;
+    });
 }
 
 void QuestionActions::offerOptions() {

@@ -86,7 +86,7 @@ GatewayPanel::GatewayPanel(Shell& shell)
     for (QCheckBox* option : {m_pings, m_others}) connect(option, &QCheckBox::clicked, this, &GatewayPanel::open);
     connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_address->text()); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &GatewayPanel::follow);
-    connect(&bench.feed, &TraceFeed::traceCleared, this,
+    connect(&bench.feed, &TraceFeed::runEnded, this,
             [this] { m_isLeaving = m_shell.actions.action("gateway").isChecked(); });
     connect(&bench.appearance, &Appearance::themeChanged, this, &GatewayPanel::follow);
     retranslate();

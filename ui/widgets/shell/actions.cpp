@@ -2,6 +2,7 @@
 #include "ui/widgets/shell/actions.h"
 
 #include "engine/core/base/check.h"
+#include "ui/bridge/safety_net.h"
 #include "ui/widgets/controls/calm_menu.h"
 #include "ui/widgets/shell/system_keys.h"
 
@@ -50,7 +51,7 @@ QList<QAction*> addEntries(QMenu& menu, std::span<const MenuEntry> entries) {
         action->setEnabled(static_cast<bool>(entry.run));
         action->setCheckable(entry.isChecked.has_value());
         action->setChecked(entry.isChecked.value_or(false));
-        if (entry.run) QObject::connect(action, &QAction::triggered, &menu, entry.run);
+        if (entry.run) QObject::connect(action, &QAction::triggered, &menu, [run = entry.run] { SafetyNet::run(run); });
     }
     if (fitting < entries.size()) addSubmenu(Actions::tr("More"), entries.subspan(fitting));
     return added;
@@ -104,8 +105,8 @@ QAction* Actions::add(ActionSpec spec, std::function<void()> run) {
     added->setCheckable(static_cast<bool>(spec.isChecked));
     m_window.addAction(added);
     connect(added, &QAction::triggered, this, [this, run = std::move(run)] {
-        if (run) run();
-        refresh();
+        if (run) SafetyNet::run(run);
+        SafetyNet::run([this] { refresh(); });
     });
     showTexts(m_specs.emplace_back(std::move(spec)));
     return added;

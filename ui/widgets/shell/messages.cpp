@@ -70,6 +70,13 @@ void Messages::expire(UserMessage::Until until) {
         emit changed();
 }
 
+void Messages::dropHints() {
+    const auto isHint = [](const UserMessage& message) {
+        return message.level < UserMessage::Level::Problem && message.until != UserMessage::Until::Withdrawn;
+    };
+    if (std::erase_if(m_all, isHint) > 0) emit changed();
+}
+
 void Messages::takeOffer(const std::string& owner, std::size_t offer) const {
     const UserMessage* message = find(owner);
     if (!message || offer >= message->offers.size()) return;

@@ -58,6 +58,9 @@ public:
     /// Closes the owner's message at the user's request.
     void close(const std::string& owner);
     void expire(UserMessage::Until until);
+    /// A text cannot be translated once it is posted, so the hints go when the language changes. Those that follow from
+    /// the state come back with the next refresh.
+    void dropHints();
     /// For a screen reader only.
     void announce(const QString& text) { emit announced(text); }
 

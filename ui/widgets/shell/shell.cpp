@@ -86,7 +86,6 @@ void Shell::connectRun() {
         messages.expire(UserMessage::Until::NextRun);
         refresh();
     });
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { bench.lens.select({}); });
     connect(&bench.feed, &TraceFeed::noticed, this, &Shell::onNotice);
 }
 
@@ -111,7 +110,7 @@ void Shell::connectDocuments() {
 void Shell::finish() {
     frame.addButtons();
     actions.buildMenus(*window.menuBar());
-    connect(&bench.feed, &TraceFeed::batchArrived, this, [this] {
+    connect(&bench.feed, &TraceFeed::batchHeard, this, [this] {
         m_isOpening = false;
         refresh();
         if (!m_wantedView || bench.feed.waits()) return;
@@ -123,6 +122,7 @@ void Shell::finish() {
     connect(&bench.lens, &Lens::changed, this, &Shell::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &Shell::refresh);
     connect(&bench.appearance, &Appearance::languageChanged, this, [this] {
+        messages.dropHints();
         actions.retranslate();
         refresh();
     });

@@ -29,7 +29,6 @@ void keepRunAhead(Shell& shell, StageView& stage) {
                   std::make_shared<const RunAhead>(RunAhead{shell.bench.feed.view(), shell.bench.feed.trace()}));
     });
     const auto forget = [&stage] { stage.set(&StageOptions::ahead, nullptr); };
-    QObject::connect(&shell.documents, &Documents::opened, &stage, forget);
     QObject::connect(&shell, &Shell::refreshed, &stage, [&shell, &stage, branch, forget] {
         const std::shared_ptr<const RunAhead> ahead = stage.options().ahead;
         if (!ahead) return;

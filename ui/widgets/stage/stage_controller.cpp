@@ -23,19 +23,13 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
     connect(&stage, &StageView::screenHeightChanged, this, &StageController::showTheme);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &StageController::followCall);
-    connect(&bench.client, &LabClient::runOpened, this, [this] {
-        m_followed.clear();
-        m_called.clear();
-        m_begins = true;
-        m_serverOfShown = {};
-        m_followedWatch = kNoEvent;
-    });
+    connect(&bench.feed, &TraceFeed::runEnded, this, &StageController::endRun);
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (what & Lens::TreeServerChange) m_stage.set(&StageOptions::treeServer, m_bench.lens.treeServer());
         if (!(what & Lens::SelectionChange)) return;
-        if (m_bench.lens.selection().kind == Selection::Kind::Znode) m_followed = m_bench.lens.selection().path;
+        if (m_bench.lens.selection().kind == Selection::Kind::Znode) m_run.followed = m_bench.lens.selection().path;
         showPaths();
-        if (m_chosen == std::pair(m_stage.selection(), m_bench.lens.selection())) return;
+        if (m_run.chosen == std::pair(m_stage.selection(), m_bench.lens.selection())) return;
         // A part of a card that stands for what is selected keeps its frame.
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });
@@ -49,7 +43,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         if (m_bench.feed.progress().playing && !m_isBeside) m_bench.client.post(EndMotion{step});
     });
     connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
-        m_points = static_cast<bool>(t);
+        m_run.points = static_cast<bool>(t);
         m_bench.lens.pointAt(selectionOf(t));
         if (other()) other()->m_stage.set(&StageOptions::hovered, t.kind == HitKind::Packet ? HitTarget() : t);   // packets have other numbers there
     });
@@ -59,10 +53,9 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     });
     connect(&stage, &StageView::targetClicked, this, &StageController::onClick);
     connect(&stage, &StageView::openedClientsChanged, this, &StageController::showStories);
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_stories.clear(); });
-    connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_stories.undo(size); });
-    connect(&bench.feed, &TraceFeed::eventsForgotten, this, [this](EventId first) { m_stories.forget(first); });
-    connect(&bench.feed, &TraceFeed::eventsAppended, this, [this](EventId first, EventId end) { m_stories.take(m_bench.feed.trace(), first, end); });
+    connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_run.stories.undo(size); });
+    connect(&bench.feed, &TraceFeed::eventsForgotten, this, [this](EventId first) { m_run.stories.forget(first); });
+    connect(&bench.feed, &TraceFeed::eventsAppended, this, [this](EventId first, EventId end) { m_run.stories.take(m_bench.feed.trace(), first, end); });
     connect(&stage, &StageView::inspectRequested, this, [this](const HitTarget& t) {
         onClick(t);
         emit inspectorWanted();
@@ -73,6 +66,13 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     });
     stage.installEventFilter(this);
     showTheme();
+}
+
+void StageController::endRun() {
+    m_run = {};
+    m_stage.endRun();
+    m_bench.lens.select({});
+    m_bench.lens.pointAt({});
 }
 
 void StageController::pairWith(StageController& beside) {
@@ -91,7 +91,7 @@ const Scenario& StageController::scenario() const {
 
 /// A message is its packet while that is on the stage, and else its link; any other event is who it has happened to.
 void StageController::showPointed() {
-    if (m_points) return;
+    if (m_run.points) return;
     Selection thing = m_bench.lens.pointed();
     if (const Trace& trace = m_bench.feed.trace(); trace.has(thing.event)) {
         const Event& e = trace.at(thing.event);
@@ -112,20 +112,20 @@ bool StageController::eventFilter(QObject* watched, QEvent* event) {
 
 void StageController::followCall() {
     const std::string called = calledPath(m_bench.feed.progress().branch, m_bench.feed.trace());
-    if (called == m_called) return;
-    m_followed = m_called = called;
+    if (called == m_run.called) return;
+    m_run.followed = m_run.called = called;
     showPaths();
 }
 
 void StageController::follow(std::string path) {
-    m_followed = std::move(path);
+    m_run.followed = std::move(path);
     showPaths();
 }
 
 void StageController::showPaths() {
     if (m_isBeside) return;   // it has the rows of the shown one
-    const bool isSelected = m_bench.lens.selection().path == m_followed;
-    std::vector<std::string> paths = stagePaths(scenario(), pathForCards(*m_bench.feed.view(), m_bench.feed.trace(), m_followed, isSelected));
+    const bool isSelected = m_bench.lens.selection().path == m_run.followed;
+    std::vector<std::string> paths = stagePaths(scenario(), pathForCards(*m_bench.feed.view(), m_bench.feed.trace(), m_run.followed, isSelected));
     if (other()) other()->m_stage.set(&StageOptions::paths, paths);
     m_stage.set(&StageOptions::paths, std::move(paths));
 }
@@ -191,15 +191,15 @@ void StageController::showVariants() {
 void StageController::followShownClient() {
     const TraceFeed& feed = m_bench.feed;
     const std::optional<WatchedServer> watch = m_isBeside || feed.progress().branch.tells ? std::nullopt : newestWatchedServer(*feed.view(), feed.trace());
-    if (watch && std::exchange(m_followedWatch, watch->since) != watch->since) m_bench.lens.setTreeServer(watch->server);
+    if (watch && std::exchange(m_run.followedWatch, watch->since) != watch->since) m_bench.lens.setTreeServer(watch->server);
     const std::vector<ClientId>& shown = scenario().shown.clients;
     const ClientView* client = shown.empty() || m_isBeside ? nullptr : clientIn(*m_bench.feed.view(), shown.front());
     const ServerId server = client && client->connected ? client->server : ServerId();
-    if (server && std::exchange(m_serverOfShown, server) != server) m_bench.lens.setTreeServer(server);
+    if (server && std::exchange(m_run.serverOfShown, server) != server) m_bench.lens.setTreeServer(server);
 }
 
 void StageController::showView() {
-    if (std::exchange(m_begins, false))
+    if (std::exchange(m_run.begins, false))
         for (const ClientId client : scenario().shown.clients) m_stage.openClient(client);
     showPaths();
     showVariants();
@@ -224,8 +224,8 @@ void StageController::onClick(const HitTarget& t) {
     const EventId request = t.kind == HitKind::ClientCall ? requestOf(t.client, t.sequence) : kNoEvent;
     m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
     if (t.kind == HitKind::Server) m_bench.lens.setTreeServer(t.server);
-    m_chosen = {t, m_bench.lens.selection()};
-    if (m_bench.feed.view()->source == ViewSource::Logs && m_chosen.second != Selection()) emit inspectorWanted();
+    m_run.chosen = {t, m_bench.lens.selection()};
+    if (m_bench.feed.view()->source == ViewSource::Logs && m_run.chosen.second != Selection()) emit inspectorWanted();
 }
 
 EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
@@ -238,7 +238,7 @@ EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
 
 void StageController::showStories() {
     std::map<int, ClientStory> stories;
-    for (const ClientId client : m_stage.options().opened) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
+    for (const ClientId client : m_stage.options().opened) stories[client.value] = m_run.stories.of(client, m_bench.feed.trace());
     m_stage.set(&StageOptions::stories, std::move(stories));
 }
 

@@ -30,7 +30,7 @@ public:
     /// `beside` shows the other future of a comparison: both stages get the same rows and places, and that one gives no commands.
     void pairWith(StageController& beside);
     /// The znode that every server shows beside those of the lesson.
-    const std::string& followed() const { return m_followed; }
+    const std::string& followed() const { return m_run.followed; }
     void follow(std::string path);
     void retranslate();
 
@@ -46,6 +46,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// The one place where the picture, its stories and the selection end. The caption waits only for a motion, so it ends too.
+    void endRun();
     const Scenario& scenario() const;
     /// nullptr while nothing is compared.
     StageController* other() const;
@@ -66,14 +68,17 @@ private:
     StageView& m_stage;
     QPointer<StageController> m_other;
     bool m_isBeside = false;
-    bool m_points = false;   ///< the pointer is over a thing of this stage
-    ClientStories m_stories;
-    std::string m_called;   ///< BranchInfo::path as it was last seen
-    std::string m_followed;                     ///< the znode that a person has selected, read or written last
-    EventId m_followedWatch = kNoEvent;         ///< See newestWatchedServer().
-    ServerId m_serverOfShown;                   ///< The script's first shown client was last seen there.
-    bool m_begins = true;                       ///< no view of this run has been shown yet
-    std::pair<HitTarget, Selection> m_chosen;   ///< what was chosen on the stage last, and what it stands for
+    /// All that is known of the shown run. It ends with that run.
+    struct OfRun {
+        bool points = false;   ///< the pointer is over a thing of this stage
+        ClientStories stories;
+        std::string called;   ///< BranchInfo::path as it was last seen
+        std::string followed;                     ///< the znode that a person has selected, read or written last
+        EventId followedWatch = kNoEvent;         ///< See newestWatchedServer().
+        ServerId serverOfShown;                   ///< The script's first shown client was last seen there.
+        bool begins = true;                       ///< no view of this run has been shown yet
+        std::pair<HitTarget, Selection> chosen;   ///< what was chosen on the stage last, and what it stands for
+    } m_run;
 };
 
 }  // namespace zab

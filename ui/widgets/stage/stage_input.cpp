@@ -236,7 +236,7 @@ void StageView::Private::panTree(QPointF pan) {
     build(Built::Picture);
     const auto tree = treePanAt(scene, pressAt);
     if (!tree || tree->second.width() + tree->second.height() < 1) return;
-    motion.stop();
+    stills.motion.stop();
     q->set(&StageOptions::treePan, pan);
 }
 

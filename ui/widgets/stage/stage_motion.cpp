@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // StageView decides here what moves: a step has a motion, and while time flows, things keep gliding to their places.
+#include "ui/bridge/safety_net.h"
 #include "ui/views/time_mark.h"
 #include "ui/views/views.h"
 #include "ui/widgets/stage/stage_private.h"
@@ -14,13 +15,13 @@ void StageView::Private::startMotion(const Movement& how) {
         frame.start();
     }
     if (!isAnimated || flows() || !q->isVisible()) return;
-    if (!scene.things.empty()) {
-        optionsAtStart = optionsOfScene;
-        motion.start({pointOfScene, std::exchange(scene, {})}, how);
+    if (stills.wereShown && !scene.things.empty()) {
+        stills.optionsAtStart = stills.optionsOfScene;
+        stills.motion.start({stills.pointOfScene, std::exchange(scene, {})}, how);
     } else if (how.isStep) {
-        motion.extend(how);
+        stills.motion.extend(how);
     }
-    isBehind = motion.isBehind();
+    stills.isBehind = stills.motion.isBehind();
     frame.start();
 }
 
@@ -30,32 +31,42 @@ void StageView::Private::advanceMotion() {
     if (!isAnimated && restWithoutMotion.isValid() &&
         static_cast<double>(restWithoutMotion.elapsed()) * speedOfRest < kUsualMotionMs)
         return;
-    if (motion.isRunning()) shownScene();  // A covered window is not painted, and its motion must end all the same.
-    const bool hasEnded = !motion.isRunning();
+    if (stills.motion.isRunning())
+        shownScene();  // A covered window is not painted, and its motion must end all the same.
+    const bool hasEnded = !stills.motion.isRunning();
     if (hasEnded) frame.stop();
     if (isAnimated) redraw();
-    if (!motion.isBehind()) catchUp();
+    if (!stills.motion.isBehind()) catchUp();
     if (hasEnded && !timeFlows && view) emit q->motionEnded(view->step);
 }
 
 void StageView::Private::catchUp() {
-    if (std::exchange(isBehind, false)) emit q->caughtUp();
+    if (std::exchange(stills.isBehind, false)) emit q->caughtUp();
 }
 
 const StageScene& StageView::Private::shownScene() {
     build(Built::Picture);
-    if (!flows() && !motion.isRunning()) return scene;
-    if (movingScene) return *movingScene;
-    if (flows()) return movingScene.emplace(motion.flowToward(scene));
+    stills.wereShown = view != nullptr;
+    if (!flows() && !stills.motion.isRunning()) return scene;
+    // The picture at rest takes the place of a motion that fails.
+    if (!movingScene && !SafetyNet::run([this] { frameOfMotion(); })) {
+        stills.motion.stop();
+        movingScene = scene;
+    }
+    return *movingScene;
+}
+
+const StageScene& StageView::Private::frameOfMotion() {
+    if (flows()) return movingScene.emplace(stills.motion.flowToward(scene));
     const auto buildInside = [this](const Keyframe& point) {
-        const StageOptions inside = optionsInsideStep(optionsAtStart, options);
+        const StageOptions inside = optionsInsideStep(stills.optionsAtStart, options);
         ClusterView cluster = *point.view;
-        cluster.playing = view->playing || motion.isOfPlay();
+        cluster.playing = view->playing || stills.motion.isOfPlay();
         return buildSplit(kinds, cluster, point.trace, inside, theme, sceneSize());
     };
-    StageScene& moving = movingScene.emplace(motion.frame(pointOfScene, scene, buildInside));
+    StageScene& moving = movingScene.emplace(stills.motion.frame(stills.pointOfScene, scene, buildInside));
     // The mark says whether the run plays now, unless Play has paused at a step that the picture has yet to reach.
-    if (!view->playing && motion.isOfPlay() && motion.isBehind()) return moving;
+    if (!view->playing && stills.motion.isOfPlay() && stills.motion.isBehind()) return moving;
     std::erase_if(moving.things, isTimeMark);
     std::ranges::copy_if(scene.things, std::back_inserter(moving.things), isTimeMark);
     return moving;

@@ -23,15 +23,19 @@ struct StageView::Private {
     Trace trace;
 
     StageScene scene;
-    Keyframe pointOfScene;                        ///< It lags behind `view` until the scene is built again.
-    StageOptions optionsOfScene, optionsAtStart;  ///< The second are those of the scene where the motion has begun.
+    /// All that is kept of earlier pictures, so that a motion can start from them. It is of one run.
+    struct Stills {
+        Keyframe pointOfScene;                        ///< It lags behind `view` until the scene is built again.
+        StageOptions optionsOfScene, optionsAtStart;  ///< The second are those of the scene where the motion has begun.
+        StepMotion motion;
+        bool wereShown = false;
+        bool isBehind = false;  ///< See StageView::isBehind().
+    } stills;
     /// The values rank how much of the scene has been built, and each level includes those below it.
     enum class Built : std::uint8_t { No = 0, Picture = 1, Words = 2 } built = Built::No;
     FramePainter painter;
     bool isAnimated = true;
     bool timeFlows = false;  ///< See Movement::flows.
-    bool isBehind = false;   ///< See StageView::isBehind().
-    StepMotion motion;
     AnimationTimer restWithoutMotion;
     double speedOfRest = 1;
     QTimer frame;
@@ -56,6 +60,8 @@ struct StageView::Private {
     void redraw();
     QSize sceneSize() const { return projectedSize.isEmpty() ? q->size() : projectedSize; }
     const StageScene& shownScene();
+    const StageScene& frameOfMotion();
+    void forgetStills();
     void startMotion(const Movement& how);
     void advanceMotion();
     void catchUp();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/stage_view.h"
 
+#include "ui/bridge/safety_net.h"
 #include "ui/views/views.h"
 #include "ui/widgets/stage/stage_private.h"
 
@@ -14,6 +15,31 @@
 #include <utility>
 
 namespace zab {
+namespace {
+
+/// One of the two goes on from the other, so an event has the same id in both.
+bool haveSamePast(const Trace& one, const Trace& other) {
+    const EventId last = std::min(one.size(), other.size()) - 1;
+    return !one.has(last) || !other.has(last) || one.at(last) == other.at(last);
+}
+
+/// Whatever is not listed here belongs to a run.
+StageOptions optionsForNextRun(const StageOptions& old) {
+    return {.hidePings = old.hidePings,
+            .powerButtons = old.powerButtons,
+            .isQuiet = old.isQuiet,
+            .stepByVote = old.stepByVote,
+            .lostWidth = old.lostWidth,
+            .moved = old.moved,
+            .opened = old.opened,
+            .cleared = old.cleared,
+            .treeServer = old.treeServer,
+            .treePan = old.treePan,
+            .treeZoom = old.treeZoom,
+            .toggled = old.toggled};
+}
+
+}  // namespace
 
 StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Private>(this)) {
     installStageAccess();  // first, because a name makes Qt ask what this widget is, and Qt keeps the answer
@@ -34,13 +60,31 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
     if (!view) return;
     const std::shared_ptr<const ClusterView> before = std::exchange(d->view, std::move(view));
     d->trace = trace;
+    // An action in the past replaces what followed it, although the run goes on.
+    if (!haveSamePast(d->stills.pointOfScene.trace, trace)) d->forgetStills();
     d->options.differences = std::move(differences);
     const bool hasStopped = std::exchange(d->timeFlows, movement.flows) && !movement.flows;
-    const bool hasStepped = before && before->step != d->view->step;
+    const bool hasStepped = !before || before->step != d->view->step;
     if (hasStepped) d->options.sequenceStart.reset();
     if (hasStepped || hasStopped) d->startMotion(movement);
-    if (movement.flows) d->isBehind = false;
+    if (movement.flows) d->stills.isBehind = false;
     d->changed();
+}
+
+void StageView::endRun() {
+    d->options = optionsForNextRun(d->options);
+    d->keyboard = false;
+    d->pressed = {};
+    d->drag = Private::Drag::None;
+    d->view.reset();
+    d->trace = Trace();
+    d->forgetStills();
+}
+
+void StageView::Private::forgetStills() {
+    stills = Stills();
+    scene = {};
+    changed();
 }
 
 std::shared_ptr<const ClusterView> StageView::view() const { return d->view; }
@@ -49,7 +93,7 @@ void StageView::setKinds(std::vector<ViewKind> kinds) {
     if (d->kinds == kinds) return;
     d->kinds = std::move(kinds);
     d->startMotion({});
-    d->motion.changeView();
+    d->stills.motion.changeView();
     d->changed();
 }
 
@@ -58,7 +102,7 @@ const std::vector<ViewKind>& StageView::kinds() const { return d->kinds; }
 void StageView::setTheme(const Theme& theme) {
     d->theme = theme;
     d->painter.clear();
-    d->motion.stop();
+    d->stills.motion.stop();
     d->changed();
 }
 
@@ -82,12 +126,12 @@ void StageView::setAnimated(bool on) {
 
 bool StageView::isAnimated() const { return d->isAnimated; }
 
-bool StageView::isMoving() const { return d->motion.isRunning(); }
+bool StageView::isMoving() const { return d->stills.motion.isRunning(); }
 
-bool StageView::isBehind() const { return d->isBehind; }
+bool StageView::isBehind() const { return d->stills.isBehind; }
 
 void StageView::settle() {
-    d->motion.stop();
+    d->stills.motion.stop();
     d->redraw();
     d->catchUp();
 }
@@ -129,7 +173,7 @@ const StageScene& StageView::scene() const {
 
 void StageView::Private::changed() {
     built = Built::No;
-    motion.retarget();
+    stills.motion.retarget();
     redraw();
 }
 
@@ -142,16 +186,17 @@ void StageView::Private::redraw() {
 void StageView::Private::build(Built wanted) {
     if (built >= wanted || !view) return;
     options.words = wanted == Built::Words;
-    scene = buildSplit(kinds, *view, trace, options, theme, sceneSize());
-    pointOfScene = {view, trace};
-    optionsOfScene = options;
+    if (!SafetyNet::run([this] { scene = buildSplit(kinds, *view, trace, options, theme, sceneSize()); }))
+        scene = {sceneSize(), 1, {}};
+    stills.pointOfScene = {view, trace};
+    stills.optionsOfScene = options;
     built = wanted;
 }
 
 void StageView::setProjection(QSize size, int screenHeight) {
     const bool isOtherScreen = std::exchange(d->projectedScreenHeight, screenHeight) != screenHeight;
     if (std::exchange(d->projectedSize, size) == size && !isOtherScreen) return;
-    d->motion.stop();
+    d->stills.motion.stop();
     d->changed();
     if (isOtherScreen) emit screenHeightChanged();
 }
@@ -209,7 +254,7 @@ void StageView::Private::paintFocus(QPainter& p) const {
 
 void StageView::resizeEvent(QResizeEvent* e) {
     if (!isProjected()) {
-        d->motion.stop();
+        d->stills.motion.stop();
         d->changed();
     }
     QWidget::resizeEvent(e);

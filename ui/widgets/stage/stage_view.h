@@ -32,6 +32,8 @@ public:
     /// Shows one point in the run. `differences` says how it differs from the compared branch.
     void setView(std::shared_ptr<const ClusterView> view, const Trace& trace = Trace(),
                  std::shared_ptr<const Differences> differences = {}, const Movement& movement = {});
+    /// Forgets all that belongs to the shown run: its pictures, its motion, and the options that name its events.
+    void endRun();
     std::shared_ptr<const ClusterView> view() const;
     /// One view, or two or four of the same moment.
     void setKinds(std::vector<ViewKind> kinds);

@@ -69,7 +69,7 @@ TimelineView::TimelineView(const Workbench& bench, QWidget* parent) : QWidget(pa
     setMinimumSize(160, 60);
     makeActions();
     nameActions();
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] {
+    connect(&bench.feed, &TraceFeed::runEnded, this, [this] {
         m_line = {};
         m_isNewRun = true;
         m_wanted.reset();
