@@ -245,3 +245,7 @@ add_executable(digests engine/script/digests_main.cpp)
 target_link_libraries(digests PRIVATE zab_engine)
 zab_use_header(digests engine_header)
 add_dependencies(tst_builds digests)
+
+if(TARGET tst_simulated_user AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    include(simulated_user/program.cmake)
+endif()

@@ -71,7 +71,7 @@ void TestBridge::staleBatchesAreDropped() {
     EngineThread engine;
     LabClient client(engine);
     TraceFeed feed(engine, client);
-    QSignalSpy cleared(&feed, &TraceFeed::traceCleared), arrived(&feed, &TraceFeed::batchArrived);
+    QSignalSpy cleared(&feed, &TraceFeed::runEnded), arrived(&feed, &TraceFeed::batchArrived);
     Trace newer, older, newest;
     QVERIFY(feed.receive(batch(3, 0, {1, 2}, newer), 3));
     QVERIFY(!feed.receive(batch(2, 0, {9}, older), 3));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/core/platform/desktop.h"
+#include "engine/runs/playback/keyframes.h"
 #include "engine/runtime/host/animation_timer.h"
 #include "tests/waiting.h"
 #include "ui/widgets/controls/appearance.h"
@@ -33,13 +34,13 @@ protected:
 #endif
     }
 
-    /// Shown and active, at the smallest size that the design is for, with nothing open and nothing animated.
+    /// Shown and active, at the smallest size that the design is for, with nothing open. Motion is on, as users have
+    /// it.
     void makeWindow(const QSize& size = {1366, 768}) {
         // Otherwise, each run would draw other problems.
         if (!QSettings().contains("practice/draw")) QSettings().setValue("practice/draw", 1);
         m_window = std::make_unique<MainWindow>(m_look);
         m_window->resize(size);
-        part<TwinStages>().setAnimated(false);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     }
@@ -66,12 +67,17 @@ protected:
         constexpr int kAfterFailureMs = 1000;  // What a failed case waits for will probably never come.
         return QTest::qWaitFor(skipsOrEnds, QTest::currentTestFailed() ? kAfterFailureMs : tests::kHangMs);
     }
-    /// Waits until the engine has answered every request and is paused, and until the window shows that.
+    /// Waits until the engine has answered every request and is paused, and until the picture has come to rest there.
     void rest() {
         stopRunawayCase();
-        const auto rests = [this] { return !m_window->feed().waits() && !progress().playing; };
+        const auto rests = [this] { return !m_window->feed().waits() && !progress().playing && !isMoving(); };
+        // A motion is built, but not watched to its end.
+        const auto hurries = [&] {
+            if (isMoving()) AnimationTimer::skip(std::chrono::milliseconds(longestMotionMs(kMostKeyframes)));
+            return rests();
+        };
         do {
-            QVERIFY(fastForwardUntil(rests));
+            QVERIFY(fastForwardUntil(hurries));
             tests::finishDeferredWork(*m_window);
         } while (!rests());
     }
@@ -153,6 +159,10 @@ protected:
     std::unique_ptr<MainWindow> m_window;
 
 private:
+    bool isMoving() const {
+        const auto moves = [](const StageView* one) { return one->isMoving() || one->isBehind(); };
+        return std::ranges::any_of(part<TwinStages>().findChildren<StageView*>(), moves);
+    }
     /// Before Qt 6.8, a case goes on after a check in a helper has failed, and one of its loops may then never end.
     void stopRunawayCase() {
         constexpr int kMostSteps = 500;

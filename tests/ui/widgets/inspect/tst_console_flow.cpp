@@ -31,6 +31,7 @@ class TestConsoleFlow : public LectureFixture {
     /// Returns with the request in flight, at a speed at which it never arrives.
     void startSlowWrite() {
         enter("ls /");
+        part<TwinStages>().setAnimated(false);  // At this speed, which no user can choose, a motion would take weeks.
         shell().bench.client.setPacing({.rate = 1e-6});
         console().enter("create /slow");
         QVERIFY(QTest::qWaitFor([this] { return progress().playing; }, tests::kHangMs));

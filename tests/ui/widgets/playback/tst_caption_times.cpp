@@ -92,7 +92,7 @@ private slots:
             tests::Improvisation lecturer(seed, 3 + 2 * static_cast<int>(seed % 3));
             dropWindow();
             makeFilmedWindow();
-            stage().setAnimated(seed % 3 != 0);
+            stage().setAnimated(seed % 3 != 0);  // Captions get their time with Reduce motion too.
             openPlayed(lecturer.opening());
             if (seed % 4 == 0) give("traffic on");
             for (int act = 0; act < 6; ++act) {

@@ -21,7 +21,6 @@ protected:
         qApp->installEventFilter(this);
         makeWindow();
         qApp->removeEventFilter(this);
-        stage().setAnimated(true);
         m_window->setUpdatesEnabled(false);  // Painting would take most of the time.
     }
     void open(const std::string& script) {

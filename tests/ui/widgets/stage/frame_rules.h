@@ -32,6 +32,8 @@ public:
     QMap<QString, QString> faults;
     int landings = 0;
 
+    /// The next frame need not continue the last one, because the user has interrupted its motion.
+    void forgetLastFrame() { m_before.clear(), m_hasLastFrame = false; }
     void see(const Frame& frame) {
         const bool isNewStep = std::exchange(m_step, frame.view.step) != frame.view.step;
         if (isNewStep) m_stepBegan = std::exchange(m_now, frame.view.now);
@@ -50,6 +52,7 @@ public:
         });
         checkOneMoment(frame, now);
         checkQueues(frame, now);
+        checkCards(frame);
         checkWords(frame, now);
         if (!frame.flows) checkMoves(frame, now);
         if (!frame.flows) checkText(frame, now);
@@ -156,6 +159,21 @@ private:
             note("Drops before its server is down", seen);
     }
 
+    /// What fills a client's card at rest is on that card in motion too.
+    void checkCards(const Frame& frame) {
+        for (const ShapeGroup& part : frame.picture.things) {
+            if (part.target.kind != HitKind::RecipePart || part.opacity < 0.5 || part.shapes.empty()) continue;
+            const HitTarget client{.kind = HitKind::Client, .client = part.target.client};
+            const ShapeGroup *card = frame.picture.find(client), *cardAtRest = frame.atRest.find(client);
+            const ShapeGroup* partAtRest = frame.atRest.find(part.target);
+            if (!card || !cardAtRest || !partAtRest || !cardAtRest->bounds.contains(partAtRest->bounds.center()))
+                continue;
+            if (card->opacity == 1 && !card->bounds.contains(part.bounds.center()))
+                faults.insert(QStringLiteral("A card leaves its parts behind"),
+                              QStringLiteral("step %1: %2").arg(m_step).arg(part.key));
+        }
+    }
+
     /// Order: nothing passes another thing on its link, and the cells of a queue do not overlap.
     void checkQueues(const Frame& frame, const Sightings& now) {
         const double em = 16 * frame.picture.scale;
@@ -184,9 +202,10 @@ private:
 
     /// Words wait: the caption and the badge tell of nothing that is still on its way, and the counts agree with them.
     void checkWords(const Frame& frame, const Sightings& now) {
-        const bool isNewCaption = std::exchange(m_caption, frame.caption) != frame.caption;
+        const bool continues = std::exchange(m_hasLastFrame, true);
+        const bool isNewCaption = std::exchange(m_caption, frame.caption) != frame.caption && continues;
         const QString badge = textOf(findKind(frame.picture, HitKind::Badge));
-        const bool isNewBadge = std::exchange(m_badge, badge) != badge && !badge.isEmpty() &&
+        const bool isNewBadge = std::exchange(m_badge, badge) != badge && continues && !badge.isEmpty() &&
                                 badge == textOf(findKind(frame.atRest, HitKind::Badge));
         bool isBehind = false;
         for (const auto& [number, seen] : now) {
@@ -312,7 +331,7 @@ private:
     std::map<std::uint64_t, Event> m_ends;  ///< the arrival or the loss of each packet
     std::set<std::uint64_t> m_held;         ///< These have waited at a cut, or to be sent again.
     std::vector<QRectF> m_cellsAtStart, m_cellsAtEnd;
-    bool m_plays = false;
+    bool m_plays = false, m_hasLastFrame = true;
     EventId m_read = 0, m_firstOfStep = 0;
     Sightings m_before;
     std::int64_t m_step = -1;

@@ -5,9 +5,9 @@
 #include "tests/sample.h"
 #include "tests/ui/widgets/stage/film_fixture.h"
 #include "tests/ui/widgets/stage/frame_rules.h"
+#include "tests/ui/widgets/stage/told_events.h"
 #include "ui/drawing/paint/picture.h"
 #include "ui/drawing/paint/stage_painter.h"
-#include "ui/words/narration/step_caption.h"
 
 using namespace zab;
 
@@ -19,7 +19,8 @@ class TestFrames : public FilmFixture {
         const qsizetype known = m_rules.faults.size();
         const StageScene& shown = picture();
         // In a comparison, the caption names a difference, and no event.
-        const EventId told = progress().comparison ? kNoEvent : m_toldBy.value(captionOfClass(), feed.trace().size());
+        const EventId told =
+            progress().comparison ? kNoEvent : m_told.eventOf(captionOfClass()).value_or(feed.trace().size());
         m_rules.see({shown, StageViewAccess::of(stage()).scene, view(), feed.trace(), captionOfClass(), told,
                      feed.movement().flows});
         if (m_rules.faults.size() == known || !qEnvironmentVariableIsSet("ZAB_PICTURES")) return;
@@ -27,19 +28,6 @@ class TestFrames : public FilmFixture {
         const QString name = QString::fromUtf8(QTest::currentDataTag()).replace(u'/', u'-');
         imageOf(pictureOf(shown, Theme::light()), 1, painter)
             .save(QStringLiteral("%1/%2-step%3.png").arg(qEnvironmentVariable("ZAB_PICTURES"), name).arg(view().step));
-    }
-    /// The caption on the screen may be that of an earlier batch.
-    void noteCaption() {
-        const Trace& trace = m_window->feed().trace();
-        const StepSubject& step = progress().told ? *progress().told : view().subject;
-        const QString caption = stepCaptionOf(trace, view(), progress(), StepSize::Normal);
-        EventId told = std::max(step.event, step.verdict);
-        for (const EventKind kind : {EventKind::Say, EventKind::Ask})
-            if (const Event* text = trace.lastMoment(kind, trace.size());
-                text && trace.text(text->text) == caption.toStdString())
-                told = text->id;
-        // A sentence that is still on the screen was true when it came on, even if the next step has the same one.
-        if (std::exchange(m_lastCaption, caption) != caption) m_toldBy[caption] = told;
     }
     void judge(int limitMs) {
         film(limitMs, [this] { judgeFrame(); });
@@ -53,17 +41,16 @@ class TestFrames : public FilmFixture {
     }
 
     tests::FrameRules m_rules;
-    QHash<QString, EventId> m_toldBy;
-    QString m_lastCaption;
+    tests::ToldEvents m_told;
     int m_landings = 0;
 
 private slots:
     void init() {
         makeFilmedWindow();
         m_rules = {};
-        m_toldBy.clear();
-        m_lastCaption.clear();
-        connect(&m_window->feed(), &TraceFeed::batchArrived, this, &TestFrames::noteCaption);
+        m_told = {};
+        connect(&m_window->feed(), &TraceFeed::batchArrived, this,
+                [this] { m_told.noteBatch(m_window->feed(), StepSize::Normal); });
     }
     void cleanup() {
         m_landings += m_rules.landings;

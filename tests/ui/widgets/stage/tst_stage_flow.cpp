@@ -192,7 +192,6 @@ private slots:
 
     void aStepMovesForwardAndBackUnlessMotionIsReduced() {
         open("C1 create /a\n");
-        stage().setAnimated(true);
         const auto moves = [this](const char* step) {
             AnimationTimer::skip(std::chrono::seconds(1));  // steps in quick succession are not animated
             stage().grab();
@@ -206,13 +205,13 @@ private slots:
         };
         QVERIFY(moves("run.next"));
         QVERIFY(moves("run.back"));
-        stage().setAnimated(false);
-        QVERIFY(action("view.reduceMotion").isEnabled() && !moves("run.next"));
+        trigger("view.reduceMotion");
+        QSettings().remove("window/reducesMotion");
+        QVERIFY(!moves("run.next"));
     }
 
     void theMarkSaysPlayingInEveryFrameOfAMotion() {
         open("C1 create /a\n");
-        stage().setAnimated(true);
         run().setPacing({});
         stage().grab();
         action("run.play").trigger();

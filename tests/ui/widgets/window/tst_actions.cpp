@@ -18,15 +18,13 @@ using namespace zab;
 class TestActions : public ControlsFixture {
     Q_OBJECT
 
-    /// The sources of the window's tests, without the one that clicks at random.
     static QString testSources() {
         QString all;
         QDirIterator files(ZAB_SOURCE_DIR "/tests/ui/widgets", {"tst_*.cpp"}, QDir::Files,
                            QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
-            if (files.fileName() != "tst_random_clicks.cpp" && file.open(QIODevice::ReadOnly))
-                all += QString::fromUtf8(file.readAll());
+            if (file.open(QIODevice::ReadOnly)) all += QString::fromUtf8(file.readAll());
         }
         return all;
     }
@@ -112,11 +110,11 @@ private slots:
     }
 
     void reducedMotionIsRemembered() {
-        for (const bool isReduced : {false, true}) {
+        for (const bool isReduced : {true, false}) {
             trigger("view.reduceMotion");
             QCOMPARE(stage().isAnimated(), !isReduced);
             QCOMPARE(action("view.reduceMotion").isChecked(), isReduced);
-            stage().setAnimated(true);
+            part<TwinStages>().setAnimated(true);
             emit shell().restoringSettings();
             QCOMPARE(stage().isAnimated(), !isReduced);
         }

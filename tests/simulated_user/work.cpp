@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/simulated_user/work.h"
+
+#include "engine/runs/document/bookmark_texts.h"
+#include "engine/runs/document/document.h"
+#include "engine/runs/playback/own_questions.h"
+#include "tests/simulated_user/gesture.h"
+
+namespace zab::tests {
+namespace {
+
+QString typed(const std::string& text) { return QString::fromStdString(text).simplified(); }
+
+QString actionsOf(const BranchInfo& branch) {
+    QStringList lines;
+    for (const BranchInfo::UserAction& action : branch.deeds)
+        lines << typed(action.line) + " at " + QString::number(action.step);
+    return lines.join(", ");
+}
+
+QString countsText(const std::vector<int>& counts) {
+    QString text;
+    for (const int count : counts) text += ' ' + QString::number(count);
+    return text;
+}
+
+void addBranch(Work& work, const BranchInfo& branch) {
+    QStringList own{typed(branch.name), typed(branch.note), branch.kept ? "pinned" : "", actionsOf(branch)};
+    for (const StoredQuestion& question : storedQuestionsOf(branch)) work.texts.insert(typed(question.text));
+    for (const Bookmark& mark : branch.bookmarks) {
+        work.texts.insert(typed(textsOf(mark).note.value_or("")));
+        own << QStringLiteral("bookmark %1 %2").arg(mark.at.step).arg(typed(mark.note));
+        work.marks.insert(own.last());
+    }
+    for (const ResultChoice& choice : branch.choices) {
+        work.texts.insert(typed(choice.answer));
+        own << QStringLiteral("result %1 %2 / %3").arg(choice.at.step).arg(typed(choice.title), typed(choice.answer));
+        if (choice.isEdited()) work.marks.insert(own.last());
+        own << typed(choice.topic + ' ' + choice.line + ' ' + choice.view);
+    }
+    for (const auto& [step, counts] : branch.votes) {
+        work.votes.insert({branch.script->title, step, counts});
+        own << QStringLiteral("votes at %1:%2").arg(step).arg(countsText(counts));
+    }
+    work.texts.insert(typed(branch.note));
+    work.texts.erase(QString());
+    if (branch.hasWork()) work.branches << own.join("; ");
+}
+
+}  // namespace
+
+Work Work::of(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
+    Work work;
+    for (const BranchInfo& branch : all) addBranch(work, branch);
+    if (std::ranges::none_of(all, hasOwnQuestions)) return work;
+    for (const BranchInfo* run : runsOfLecture(all, shown.id == BranchInfo::kNone ? all.front() : shown)) {
+        const BranchInfo &prepared = preparedRunOf(*run, all), &root = ensembleOf(*run, all);
+        if (!hasOwnQuestions(prepared) || root.id == BranchInfo::kLesson || root.wasLesson) continue;
+        Example& example = work.lecture.emplace_back(Example{prepared, root.id});
+        for (const StoredQuestion& question : storedQuestionsOf(prepared)) example.questions << typed(question.text);
+    }
+    return work;
+}
+
+Work Work::ofFile(const QByteArray& text) {
+    const auto parsed = parseDocument(text.toStdString(), "saved.lab");
+    const auto* document = std::get_if<Document>(&parsed);
+    if (!document || document->damage) giveUp("ZabLab cannot read its own file", QString::fromUtf8(text.left(400)));
+    std::vector<BranchInfo> all;
+    for (const SavedFuture& branch : document->futures) all.push_back(branch.info);
+    return of(all, all.at(static_cast<std::size_t>(document->shown)));
+}
+
+QString Work::lectureText() const {
+    QStringList lines;
+    for (const Example& example : lecture) lines << example.questions.join(" + ") + ": " + actionsOf(example.run);
+    return lines.join(" | ");
+}
+
+QString Work::editedText() const {
+    return lectureText() + " || " + QStringList(marks.begin(), marks.end()).join(" | ");
+}
+
+QString Work::savedText() const { return lectureText() + " || " + branches.join(" | "); }
+
+}  // namespace zab::tests
