@@ -27,7 +27,8 @@ bool goTo(PlayedRun& run, RunPlace place, const std::function<bool()>& givesUp) 
     if (!playToStep(run, place.step, place.time, givesUp)) return false;
     if (run.lab.world().now() > place.time) {  // within a wait: the clock goes back by way of the step before
         run.player.seek(std::max<std::int64_t>(0, run.lab.step() - 1));
-        run.lab.seek(std::min(place.step, run.player.frontier()));
+        if (place.step == 0) run.lab.seek(Instant{}, 0);  // The first wait has no step before it.
+        else run.lab.seek(std::min(place.step, run.player.frontier()));
     }
     if (run.lab.world().now() < place.time) run.player.seek(Instant{place.time, 0});
     return true;

@@ -37,6 +37,16 @@ private slots:
         QCOMPARE(state(), after);
     }
 
+    void undoTakesBackTheTimeBeforeTheFirstStep() {
+        m_branches->openBeside(scriptOf("servers 3\n"));
+        const QString before = state();
+        m_branches->beginAction();
+        wait(msec(600));
+        toggle(1, true);
+        m_branches->undo();
+        QCOMPARE(state(), before);
+    }
+
     void aPinnedBranchOutlivesUndo() {
         m_branches->shown().player.nextBeat();
         toggle(1);
