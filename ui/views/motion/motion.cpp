@@ -20,14 +20,15 @@ void clearWayOfMessages(StageScene& frame) {
     }
 }
 
-/// In a crowded picture, a link may lead behind somebody's card, and so do its messages.
+/// In a crowded picture, a link may lead behind somebody's card or the badge, and so do its messages.
 void passBehindCards(StageScene& frame) {
     const double em = 16 * frame.scale;
     for (auto message = frame.things.begin(); message != frame.things.end(); ++message) {
         if (!isMessageThing(*message) || message->route.isEmpty()) continue;
         const QPointF place = message->bounds.center();
         const auto card = std::find_if(frame.things.begin(), message, [place](const ShapeGroup& thing) {
-            return (thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client) &&
+            const HitKind kind = thing.target.kind;
+            return (kind == HitKind::Server || kind == HitKind::Client || kind == HitKind::Badge) &&
                    thing.bounds.contains(place);
         });
         if (card == message) continue;

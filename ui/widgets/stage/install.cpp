@@ -91,7 +91,7 @@ void keepStageState(Shell& shell, TwinStages& stages) {
         view.cleared = options.cleared;
         view.followed = stages.controller().followed();
     };
-    shell.addViewState(save, [&stages](const ViewState& view) {
+    shell.addViewState(save, [&shell, &stages](const ViewState& view) {
         StageView& stage = stages.stage();
         stages.setPingsVisible(view.pings);
         stage.set(&StageOptions::opened, {});
@@ -100,6 +100,7 @@ void keepStageState(Shell& shell, TwinStages& stages) {
         stage.set(&StageOptions::cleared, view.cleared);
         emit stage.serversMoved();
         stages.controller().follow(view.followed);
+        shell.actions.refresh();
     });
 }
 

@@ -17,6 +17,7 @@ void StageView::Private::startMotion(const Movement& how) {
     if (!isAnimated || flows() || !q->isVisible()) return;
     if (stills.wereShown && !scene.things.empty()) {
         stills.optionsAtStart = stills.optionsOfScene;
+        stills.sizeOfMotion = sceneSize();
         stills.motion.start({stills.pointOfScene, std::exchange(scene, {})}, how);
     } else if (how.isStep) {
         stills.motion.extend(how);
@@ -47,6 +48,8 @@ void StageView::Private::catchUp() {
 const StageScene& StageView::Private::shownScene() {
     build(Built::Picture);
     stills.wereShown = view != nullptr;
+    // A layout may resize the view and put it back between two frames, so only a frame's size ends the motion.
+    if (std::exchange(stills.sizeOfMotion, sceneSize()) != sceneSize()) stills.motion.stop();
     if (!flows() && !stills.motion.isRunning()) return scene;
     // The picture at rest takes the place of a motion that fails.
     if (!movingScene && !SafetyNet::run([this] { frameOfMotion(); })) {

@@ -28,6 +28,7 @@ struct StageView::Private {
         Keyframe pointOfScene;                        ///< It lags behind `view` until the scene is built again.
         StageOptions optionsOfScene, optionsAtStart;  ///< The second are those of the scene where the motion has begun.
         StepMotion motion;
+        QSizeF sizeOfMotion;
         bool wereShown = false;
         bool isBehind = false;  ///< See StageView::isBehind().
     } stills;

@@ -196,7 +196,6 @@ void StageView::Private::build(Built wanted) {
 void StageView::setProjection(QSize size, int screenHeight) {
     const bool isOtherScreen = std::exchange(d->projectedScreenHeight, screenHeight) != screenHeight;
     if (std::exchange(d->projectedSize, size) == size && !isOtherScreen) return;
-    d->stills.motion.stop();
     d->changed();
     if (isOtherScreen) emit screenHeightChanged();
 }
@@ -253,10 +252,7 @@ void StageView::Private::paintFocus(QPainter& p) const {
 }
 
 void StageView::resizeEvent(QResizeEvent* e) {
-    if (!isProjected()) {
-        d->stills.motion.stop();
-        d->changed();
-    }
+    if (!isProjected()) d->changed();
     QWidget::resizeEvent(e);
 }
 

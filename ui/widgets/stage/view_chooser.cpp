@@ -99,6 +99,7 @@ void ViewChooser::showViews() {
     kinds.resize(panes);
     if (kinds == m_stages.stage().kinds()) return;
     m_stages.setKinds(kinds);
+    m_shell.actions.refresh();  // The Split menu marks the number of panes.
     m_shell.frame.overlay().chooseCorner();
 }
 
