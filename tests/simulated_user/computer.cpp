@@ -13,6 +13,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QScopedValueRollback>
+#include <QScreen>
 
 namespace zab::tests {
 namespace {
@@ -51,6 +52,7 @@ void Computer::kill() {
         if (QFile file(info.filePath()); m_window->isVisible() && file.open(QIODevice::ReadOnly))
             left[info.filePath()] = file.readAll();
     m_window.reset();
+    if (QFile::exists(m_journalPath)) reportFault("A program that has quit leaves its journal");
     m_look.setProjector(false);
     journalFolder().removeRecursively();
     QDir().mkdir(journalFolder().path());
@@ -85,6 +87,19 @@ QByteArray Computer::journal() const {
     if (!file.open(QIODevice::ReadOnly)) return {};
     file.readLine();
     return file.readAll();
+}
+
+qsizetype Computer::journalCount() { return journalFolder().entryList({"*.lab"}).size(); }
+
+bool Computer::showsPicture() {
+    paint();
+    const QRect area(stage().mapTo(m_window.get(), QPoint()), stage().size());
+    const auto screen = [&] { return m_window->screen()->grabWindow(m_window->winId()).toImage().copy(area); };
+    const QImage before = screen();
+    stage().update();
+    deliverEvents();
+    paint();
+    return screen() == before;
 }
 
 bool Computer::isAtRest() const {

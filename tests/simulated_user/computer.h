@@ -47,6 +47,10 @@ public:
     bool isAtRest() const;
     /// Returns the document as the journal has it now.
     QByteArray journal() const;
+    /// Returns how many programs have a journal, killed ones included.
+    static qsizetype journalCount();
+    /// Paints what has asked for it, and returns whether the screen then shows the picture as it is now.
+    bool showsPicture();
 
     /// It is called for each new window, before that opens anything.
     std::function<void()> onLaunch;

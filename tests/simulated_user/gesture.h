@@ -21,6 +21,7 @@ struct Gesture {
 
     static std::optional<Gesture> parse(const QString& line);
     QString text() const;
+    int countOfPresses() const { return verb == "double-click" ? 2 : 1; }
 };
 
 /// The target of a gesture with the pointer: "run.next 500,500", or "StageView 10,20 30,40" for a drag. A point is in

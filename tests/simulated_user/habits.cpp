@@ -251,8 +251,10 @@ void Habits::planUndo() {
 
 void Habits::planFiles() {
     const QString file = anyOf({"file one.lab.", "file two.lab."});
-    switch (below(8)) {
-        case 0: return plan({"wait.", "launch."});
+    switch (below(10)) {
+        case 0:
+        case 8: return plan({"wait.", "launch."});
+        case 9: return plan({"key Ctrl+S.", file, "touch" + file.mid(4), "key Ctrl+S."});
         case 1: return plan({"key " + anyOf({"Ctrl+O", "Ctrl+C"}), file, "key Ctrl+V"});
         case 2: return plan({anyOf({"menu file.new", "menu file.new", "key Ctrl+Q"})});
         case 3:

@@ -174,6 +174,9 @@ void perform(const Gesture& gesture, Computer& computer) {
         useMenuOrSearch(gesture, computer);
     } else if (verb == "resize") {
         computer.window().resize(target.section('x', 0, 0).toInt(), target.section('x', 1).toInt());
+    } else if (verb == "touch") {
+        if (QFile file(target); file.exists() && file.open(QIODevice::Append))
+            file.setFileTime(QFileInfo(file).lastModified().addSecs(60), QFile::FileModificationTime);
     } else if (verb == "days") {
         clock::skipDays(target.toInt());
     } else if (verb != "wait") {

@@ -4,12 +4,14 @@
 #include "engine/core/platform/desktop.h"
 #include "tests/simulated_user/clock.h"
 #include "tests/simulated_user/computer.h"
+#include "tests/simulated_user/file_checks.h"
 #include "tests/simulated_user/habits.h"
 #include "tests/simulated_user/hands.h"
 #include "tests/simulated_user/replay_check.h"
 #include "tests/simulated_user/screen_checks.h"
 #include "tests/simulated_user/work_checks.h"
 #include "ui/features/course/guide.h"
+#include "ui/widgets/stage/stage_view.h"
 
 #include <QAbstractEventDispatcher>
 #include <QApplication>
@@ -49,6 +51,7 @@ private:
     void watchNewWindow() {
         m_screen.watchNewWindow();
         m_work.watchNewWindow();
+        m_files.watchNewWindow();
         Actions& actions = m_computer.shell().actions;
         QStringList known;
         for (const ActionSpec& spec : actions.specs()) {
@@ -85,10 +88,13 @@ private:
         passFrames(gesture.waitMs);
         const bool hasRested = gesture.waitMs == Gesture::kUntilRest && waitForRest();
         m_work.look(hasRested);
+        m_files.look(hasRested);
         if (!hasRested || !m_computer.window().isVisible()) return;
-        // A replay costs as much as several gestures, so only some of the rests get one.
+        // A replay or a painting costs as much as several gestures, so only some of the rests get one.
         const bool isCheap = m_computer.feed().trace().size() < kLongestReplayed;
         if (!m_computer.shell().showsReal() && isCheap && gesture.luck % 3 == 0) compareWithReplay(m_computer);
+        if (gesture.luck % 3 == 1 && m_computer.stage().isVisible() && !m_computer.showsPicture())
+            reportFault("The screen shows an earlier picture");
         m_screen.seeRest();
     }
     /// Finishes the last gesture, and begins the next. Returns false if there is none.
@@ -102,6 +108,7 @@ private:
         reportLine("gesture", gesture.text());
         m_screen.noteGesture();
         m_work.noteGesture(gesture);
+        m_files.noteGesture(gesture);
         m_computer.drawLuck(gesture.luck);
         perform(gesture, m_computer);
         return true;
@@ -111,6 +118,7 @@ private:
     Computer m_computer;
     ScreenChecks m_screen{m_computer};
     WorkChecks m_work{m_computer};
+    FileChecks m_files{m_computer};
     std::optional<Gesture> m_last, m_next;
 };
 

@@ -35,6 +35,7 @@ void ScreenChecks::watchNewWindow() {
     connect(&feed, &TraceFeed::noticed, this, [](const Notice& notice) {
         if (notice.kind == Notice::Kind::BrokenPromise)
             giveUp("A check has failed in the engine", english(notice.text).c_str());
+        if (notice.kind == Notice::Kind::BrokenLesson) reportFault("A lesson is broken", english(notice.text).c_str());
     });
     connect(&m_computer.stage(), &StageView::frameChanged, this, [this] { m_hasNewFrame = true; });
     connect(&shell.documents, &Documents::viewWanted, this, [this] { m_hasRestoredView = true; });
@@ -46,6 +47,7 @@ void ScreenChecks::watchNewWindow() {
 void ScreenChecks::noteGesture() {
     if (!m_computer.runs()) return;
     m_rules.forgetLastFrame();
+    if (!std::exchange(m_hasRested, false)) m_sizeAtRest = {};
     m_runBefore = m_computer.window().client().run();
     m_expiring.clear();
     m_oldWords = {m_captions->caption(), m_captions->forClass().heading};
@@ -60,13 +62,27 @@ void ScreenChecks::noteGesture() {
 void ScreenChecks::seeBatch() {
     const TraceFeed& feed = m_computer.feed();
     m_told.noteBatch(feed, m_computer.shell().part<RunActions>().engineSize().value_or(StepSize::Normal));
-    if (const std::int64_t before = std::exchange(m_step, feed.view()->step); before != m_step)
+    if (const std::int64_t before = std::exchange(m_step, feed.view()->step); before != m_step) {
         m_isForward = m_step > before && (feed.movement().isStep || feed.movement().flows);
+        checkStepMoves();
+        // A step that cuts a motion short, or has none, makes the picture jump.
+        if (!m_isForward) m_rules.skipTo(*feed.view());
+        else if (m_wasMoving || !m_computer.stage().isMoving()) m_rules.forgetLastFrame();
+    }
     m_hasNewFrame = true;
+}
+
+void ScreenChecks::checkStepMoves() {
+    const StageView& stage = m_computer.stage();
+    const bool hasKeptItsSize = std::exchange(m_sizeAtRest, {}) == stage.size();
+    if (hasKeptItsSize && m_computer.feed().movement().isStep && !m_left && stage.isVisible() && stage.isAnimated() &&
+        !stage.isMoving())
+        reportFault("A step has no motion");
 }
 
 void ScreenChecks::seeFrame() {
     if (m_hasNewLanguage) checkLanguage();
+    m_wasMoving = m_computer.stage().isMoving();
     if (!std::exchange(m_hasNewFrame, false)) return;
     if (const std::optional<Left> left = std::exchange(m_left, std::nullopt)) checkFirstFrameOfRun(*left);
     checkClaim();
@@ -139,7 +155,7 @@ void ScreenChecks::checkRules() {
         qHashMulti(m_digest, picture.things.size(), picture.things.empty() ? 0 : picture.things.back().bounds.x());
     // The rules describe a step forward, in a single view.
     if (!m_isForward || m_computer.stage().kinds().size() > 1 || feed.view()->isReal())
-        return m_rules.forgetLastFrame();
+        return m_rules.skipTo(*feed.view());
     const QString caption = m_captions->forClass().caption;
     const EventId told = feed.progress().comparison ? kNoEvent : m_told.eventOf(caption).value_or(kNoEvent);
     m_rules.see({picture, inside.scene, *feed.view(), feed.trace(), caption, told, feed.movement().flows});
@@ -173,8 +189,10 @@ void ScreenChecks::seeRest() {
     Shell& shell = m_computer.shell();
     if (shell.picture.isBehind() || m_computer.stage().isMoving() || shell.messages.find("busy"))
         reportFault("The window does not come to rest");
-    if (shell.messages.find("script")) reportFault("A script goes another way", shell.messages.find("script")->text);
     checkDialogs();
+    const StageView& stage = m_computer.stage();
+    m_hasRested = true;
+    m_sizeAtRest = stage.isVisible() && !stage.isProjected() ? stage.size() : QSize();
     const QStringList before = visibleTexts().split('\n');
     shell.refresh();
     const QStringList after = visibleTexts().split('\n');

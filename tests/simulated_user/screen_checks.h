@@ -38,6 +38,7 @@ private:
     };
 
     void seeBatch();
+    void checkStepMoves();
     void checkFirstFrameOfRun(const Left& left);
     void checkClaim();
     void checkLanguage();
@@ -52,6 +53,8 @@ private:
     std::set<QString> m_expiring;  ///< These messages must not outlast the run that was shown before the gesture.
     std::uint64_t m_runBefore = 0;
     bool m_hasRestoredView = false, m_hasNewFrame = false, m_isForward = false, m_hasNewLanguage = false;
+    bool m_hasRested = false, m_wasMoving = false;
+    QSize m_sizeAtRest;  ///< This is set only if the last gesture began at rest, and no step has followed it yet.
     QStringList m_oldWords;
     QString m_heading;
     const GuideEntry* m_claim = nullptr;

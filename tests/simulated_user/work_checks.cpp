@@ -13,6 +13,7 @@
 #include "ui/widgets/stage/stage_view.h"
 
 #include <QApplication>
+#include <QFileDialog>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMessageBox>
@@ -95,7 +96,11 @@ void WorkChecks::noteGesture(const Gesture& gesture) {
         m_killed = isKnown ? m_last : std::nullopt;
     }
     if (!m_computer.runs() || gesture.verb == "wait") return;
-    ++m_done.gestures;
+    // The lesson recorder may replace a document's file.
+    if (const auto* files = qobject_cast<QFileDialog*>(&m_computer.front());
+        files && files->acceptMode() == QFileDialog::AcceptSave && gesture.verb == "file")
+        m_files.erase(QDir().absoluteFilePath(gesture.target));
+    m_done.gestures += gesture.countOfPresses();
     m_hasNewFileState = false;
     Shell& shell = m_computer.shell();
     noteChosenRow(gesture);
@@ -246,6 +251,8 @@ void WorkChecks::noteChange(const State& now) {
     if (!isUndoable || (hasActed && !m_undoable.empty() && m_undoable.back().isEdit)) m_undoable.clear();
     if (!isUndoable) return;
     m_undoable.push_back({before, now, hasEdited});
+    if (m_computer.shell().part<EditHistory>().canRedo() || (hasActed && m_computer.progress().redoable))
+        reportFault("Redo is still offered after a change");
     if (hasEdited && !keepsEdits) m_undoable.back().after.branch = BranchInfo::kNone;
     if (!m_computer.shell().actions.action("undo").isEnabled() && !m_computer.shell().mode.layout().home)
         reportFault("Undo is disabled after a change");
@@ -296,6 +303,8 @@ void WorkChecks::checkReplacement(const State& now) {
     if (isSingle() && m_saved && *m_saved != m_last->work.branches && !m_done.hasDiscarded && m_done.savedAs.isEmpty())
         reportFault("Unsaved work was replaced without a question", m_last->work.savedText());
     m_undoable = m_redoable = {};
+    if (const EditHistory& edits = shell.part<EditHistory>(); isSingle() && (edits.canUndo() || edits.canRedo()))
+        reportFault("Undo or Redo reaches into the document before");
     const bool hasRecovered = m_done.hadOffer && !shell.messages.find("recovery");
     m_saved.reset();
     if (!isSingle() || !m_done.savedAs.isEmpty()) return;

@@ -34,6 +34,11 @@ public:
 
     /// The next frame need not continue the last one, because the user has interrupted its motion.
     void forgetLastFrame() { m_before.clear(), m_hasLastFrame = false; }
+    /// The run has come here in a way that the rules do not describe, such as a jump.
+    void skipTo(const ClusterView& view) {
+        m_step = view.step, m_stepBegan = m_now = view.now;
+        forgetLastFrame();
+    }
     void see(const Frame& frame) {
         const bool isNewStep = std::exchange(m_step, frame.view.step) != frame.view.step;
         if (isNewStep) m_stepBegan = std::exchange(m_now, frame.view.now);
@@ -52,7 +57,7 @@ public:
         });
         checkOneMoment(frame, now);
         checkQueues(frame, now);
-        checkCards(frame);
+        if (!frame.flows) checkCards(frame);
         checkWords(frame, now);
         if (!frame.flows) checkMoves(frame, now);
         if (!frame.flows) checkText(frame, now);
@@ -280,8 +285,10 @@ private:
     }
 
     /// A picture at rest has to be readable, so messages that fill half of their link cannot advance in it.
-    /// Neither can one that has another beside it where the clients' wires run together.
+    /// Neither can one that has another beside it where the clients' wires run together, or that touches the end.
     bool hasRoom(const Frame& frame, const Sighting& seen, const Sightings& now) const {
+        if (lengthOf(seen.route) - seen.along < seen.thing->bounds.height() / 2 + 16 * frame.picture.scale)
+            return false;
         const auto isInTheWay = [&](const auto& other) {
             return &other.second != &seen &&
                    QLineF(other.second.place, seen.place).length() < 2.5 * seen.thing->bounds.height();
