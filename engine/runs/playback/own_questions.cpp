@@ -52,10 +52,10 @@ private:
         std::int64_t step() const { return kept->verdict->step; }
     };
 
-    RunPlace placeOfActionAfter(EventId event) const {
-        const std::size_t next = m_trace.actionsBefore(event + 1);
-        if (next == m_trace.actions().end()) return {INT64_MAX, kNever};
-        return {m_trace.actions()[next].step, m_trace.actions()[next].time};
+    std::optional<RunPlace> placeOfActionFrom(EventId event) const {
+        const std::size_t next = m_trace.actionsBefore(event);
+        if (next == m_trace.actions().end()) return std::nullopt;
+        return RunPlace{m_trace.actions()[next].step, m_trace.actions()[next].time};
     }
 
     /// A title's question starts with its span, or with the settings before that. The first question of a run starts
@@ -96,7 +96,8 @@ private:
             question.start = placeOf(*before);
             question.follows = before->event;
         } else {
-            question.start = placeOfActionAfter(std::max(before ? before->event : 0, m_spans[span].events.first - 1));
+            const EventId from = std::max(before ? before->event + 1 : 0, m_spans[span].events.first);
+            question.start = placeOfActionFrom(from).value_or(before ? placeOf(*before) : RunPlace());
         }
         m_questions.insert(next, std::move(question));
     }
