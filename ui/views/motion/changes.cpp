@@ -77,6 +77,15 @@ QStringList keysAgainstTheStream(const QHash<QString, const ShapeGroup*>& movedF
     return hasStream ? rightward : QStringList();
 }
 
+/// The cards that have turned into something without parts, and would leave theirs standing as they glide away.
+QStringList keysOfEmptiedCards(const QHash<QString, const ShapeGroup*>& movedFrom, const Still& from, const Still& to) {
+    QStringList keys;
+    for (const ShapeGroup& part : from.scene().things)
+        if (movedFrom.contains(part.parent) && !findBy(to.scene().things, part.parent, &ShapeGroup::parent))
+            keys << part.parent << part.key;
+    return keys;
+}
+
 }  // namespace
 
 Changes::Changes(std::span<const Still> stills, const Trace& trace, const Journeys& journeys,
@@ -110,7 +119,8 @@ void Changes::addChange(Change change, const QSet<QString>& continued, const QSe
         const bool arrives = hasOwnRoute(*thing) && (!isOfLog || fedServers.contains(thing->target.server.value));
         (arrives ? change.arriving : change.appearing).insert(thing->key);
     }
-    for (const QString& key : keysAgainstTheStream(change.movedFrom, change.still)) {
+    for (const QString& key : keysAgainstTheStream(change.movedFrom, change.still) +
+                                  keysOfEmptiedCards(change.movedFrom, before.still, change.still)) {
         change.movedFrom.remove(key);
         change.appearing.insert(key);
     }

@@ -123,12 +123,14 @@ Flight::Approach Flight::approachTo(const FlightEnd& end, QPointF onRoute, QSize
 /// Returns the looks from this end to where the traveler has its own. Their distances count from the end.
 std::vector<Flight::Look> Flight::looksToward(const FlightEnd& end, const Approach& approach, const Look& own,
                                               double em) const {
-    if (end.kind == FlightEnd::Kind::Place) return {own};
+    // A cell has a shorter label in a full queue, and must not swell over its neighbors as it sets out.
+    const bool isOtherCell = m_traveler.queue != 0 && end.thing && bodyOf(*end.thing).size() != own.box.rect.size();
+    if (end.kind == FlightEnd::Kind::Place && !isOtherCell) return {own};
     // A message that has nothing to turn into keeps its words for as long as it can.
     const double usualChange = end.kind == FlightEnd::Kind::Route ? kChangeLength / 2 : kChangeLength;
     const double change = std::min(usualChange * em, m_length / 2);
     Look first{0, roundBox(own.box, 0)};
-    if (end.kind == FlightEnd::Kind::Same) first = lookOf(*end.thing);
+    if (end.kind == FlightEnd::Kind::Same || end.kind == FlightEnd::Kind::Place) first = lookOf(*end.thing);
     std::vector<Look> looks{first};
     double distance = change;
     if (approach.isTight) {

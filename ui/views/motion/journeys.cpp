@@ -54,7 +54,10 @@ bool movesFar(ClientId client, const Still& before, const Still& after) {
 }
 
 /// Messages with the same lane keep their order. A vote has none, because each is drawn at a distance of its own.
-QString laneOfMessage(const ShapeGroup& message, const Event* sent) {
+QString laneOfMessage(const ShapeGroup& message, const Still& still) {
+    // A step that is too long to be traced still keeps its messages in order.
+    const Trace& trace = still.point().trace;
+    const Event* sent = trace.has(message.target.event) ? &trace.at(message.target.event) : nullptr;
     if (!sent || sent->message == MessageType::Notification || message.route.isEmpty()) return {};
     // A view may have two routes between the same two, such as a wire and the curve of a notification.
     return keyOf("from", sent->actor.value, sent->peer.value) + keyOf(" by", message.queue, message.route.size()) +
@@ -159,7 +162,7 @@ void Journeys::add(const Sighting& seen, const Input& in) {
                     .movesUntil = endsInside ? next : in.stills.size(),
                     .fadesIn = seen.first > 0 && !isJustSent};
     if (sent) journey.sender = sent->actor, journey.receiver = sent->peer;
-    journey.lane = laneOfMessage(message, sent);
+    journey.lane = laneOfMessage(message, in.stills[seen.last]);
     journey.isCell = message.queue != 0;
     const PacketView* packet = packetOfThing(message, in.stills[seen.last]);
     if (packet && !packet->held) journey.due = packet->due;
@@ -256,7 +259,8 @@ void Journeys::keepInOrder(std::vector<Traveler>& travelers) {
             if (ahead->isOver || other.due > own.due || other.lane != own.lane) continue;
             // A cell shrinks as it arrives, and only then may the next one close in.
             const bool isArriving = ahead->distance + other.offset() > 0 && 2 * ahead->distance > other.flight.length();
-            const double width = isArriving ? other.flight.at(ahead->distance).bounds.width() : other.flight.width();
+            const double drawn = own.isCell ? other.flight.at(ahead->distance).bounds.width() : 0;
+            const double width = isArriving ? drawn : std::max(drawn, other.flight.width());
             const double room = own.isCell ? (width + own.flight.width()) / 2 : kLeastGapPixels;
             const double most = ahead->distance + other.offset() - room - own.offset();
             if (behind->distance <= most) continue;

@@ -20,17 +20,22 @@ void clearWayOfMessages(StageScene& frame) {
     }
 }
 
-/// In a crowded picture, a link may lead behind somebody's card or the badge, and so do its messages.
+bool hasWordsAt(const ShapeGroup& thing, QPointF place) {
+    if (thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client)
+        return thing.bounds.contains(place);
+    const auto isThere = [place](const Shape& one) { return one.kind == ShapeKind::Label && one.rect.contains(place); };
+    const bool travels = isMessageThing(thing) || (thing.key.isEmpty() && !thing.route.isEmpty());
+    return !travels && thing.opacity == 1 && std::ranges::any_of(thing.shapes, isThere);
+}
+
+/// In a crowded picture, a link may lead behind somebody's card or other words, and so do its messages.
 void passBehindCards(StageScene& frame) {
     const double em = 16 * frame.scale;
     for (auto message = frame.things.begin(); message != frame.things.end(); ++message) {
         if (!isMessageThing(*message) || message->route.isEmpty()) continue;
         const QPointF place = message->bounds.center();
-        const auto card = std::find_if(frame.things.begin(), message, [place](const ShapeGroup& thing) {
-            const HitKind kind = thing.target.kind;
-            return (kind == HitKind::Server || kind == HitKind::Client || kind == HitKind::Badge) &&
-                   thing.bounds.contains(place);
-        });
+        const auto card = std::find_if(frame.things.begin(), message,
+                                       [place](const ShapeGroup& thing) { return hasWordsAt(thing, place); });
         if (card == message) continue;
         const double passed = distanceAlong(message->route, place);
         const bool isOnLink = QLineF(pointAlong(message->route, passed), place).length() < em / 2 && passed > 0 &&

@@ -180,10 +180,12 @@ Roster rosterOf(const Canvas& canvas, const ViewInput& in, const QRectF& area, b
     const double bottom =
         placeServers(roster, in, column.adjusted(0, titleHeight + headHeight, 0, 0), canvas.isNarrow(), hasClients);
     roster.lanes = {roster.servers.front().lane.topLeft(), roster.servers.back().lane.bottomRight()};
-    const double end = in.isPlain() ? roster.footer.bottom() : roster.footer.top() - 0.15;
+    const double aboveFooter = roster.footer.top() - 0.15, end = in.isPlain() ? roster.footer.bottom() : aboveFooter;
     roster.below = {QPointF(view.left(), std::min(end, bottom + kClientsGap)), QPointF(view.right(), end)};
     if (hasClients)
         placeClients(roster, in, {column.left(), roster.below.top(), column.width(), roster.below.height()});
+    // A what-if has a badge, even in the plain picture of its lesson.
+    if (in.options.badge.hasRow) roster.below.setBottom(std::max(roster.below.top(), aboveFooter));
     return roster;
 }
 

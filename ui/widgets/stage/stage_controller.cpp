@@ -103,10 +103,14 @@ void StageController::showPointed() {
     m_stage.set(&StageOptions::hovered, targetOf(thing));
 }
 
-void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.screenHeight())); }
+void StageController::showTheme() {
+    m_screenHeight = m_stage.screenHeight();
+    m_stage.setTheme(m_bench.appearance.theme().onScreen(m_screenHeight));
+}
 
 bool StageController::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize && m_bench.appearance.projector() && !m_stage.isProjected()) showTheme();
+    // A new theme ends the motion, so it must not come with every change of the layout.
+    if (event->type() == QEvent::Resize && m_bench.appearance.projector() && m_screenHeight != m_stage.screenHeight()) showTheme();
     return QObject::eventFilter(watched, event);
 }
 

@@ -68,6 +68,7 @@ private:
     StageView& m_stage;
     QPointer<StageController> m_other;
     bool m_isBeside = false;
+    int m_screenHeight = 0;  ///< The stage's theme is for a screen of this height.
     /// All that is known of the shown run. It ends with that run.
     struct OfRun {
         bool points = false;   ///< the pointer is over a thing of this stage

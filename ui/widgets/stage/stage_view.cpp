@@ -66,8 +66,12 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
     const bool hasStopped = std::exchange(d->timeFlows, movement.flows) && !movement.flows;
     const bool hasStepped = !before || before->step != d->view->step;
     if (hasStepped) d->options.sequenceStart.reset();
+    const std::shared_ptr<const ClusterView> seen = d->stills.pointOfScene.view;
     if (hasStepped || hasStopped) d->startMotion(movement);
-    if (movement.flows) d->stills.isBehind = false;
+    // The words of a step that was never drawn come on with the next, so no motion may set out from before that step.
+    const bool skipsStep = hasStepped && movement.isStep && before && seen && seen->step != before->step;
+    if (skipsStep) d->stills.motion.stop();
+    if (skipsStep || movement.flows) d->stills.isBehind = false;
     d->changed();
 }
 

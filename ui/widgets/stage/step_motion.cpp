@@ -18,11 +18,6 @@ void StepMotion::start(Still from, Movement movement) {
     m_movement = std::move(movement);
 }
 
-void StepMotion::extend(Movement movement) {
-    if (m_movement.isStep) stop();
-    else m_movement = std::move(movement);
-}
-
 void StepMotion::stop() {
     m_from.reset();
     m_movement = {};

@@ -11,8 +11,8 @@ class StepMotion {
 public:
     /// `from` is on the screen. Steps that follow each other too quickly to be seen, as under a held key, do not move.
     void start(Still from, Movement movement);
-    /// A step has come before the first frame of the motion, which now leads there. A second one is too quick.
-    void extend(Movement movement);
+    /// A step has come before the first frame of the motion, which now leads there.
+    void extend(Movement movement) { m_movement = std::move(movement); }
     /// The view has changed, so the motion first rearranges the picture of `from`.
     void changeView() { m_changesView = true, m_flowing = {}; }
     void stop();
