@@ -38,7 +38,7 @@ void ScreenChecks::watchNewWindow() {
         if (notice.kind == Notice::Kind::BrokenLesson) reportFault("A lesson is broken", english(notice.text).c_str());
     });
     connect(&m_computer.stage(), &StageView::frameChanged, this, [this] { m_hasNewFrame = true; });
-    connect(&shell.documents, &Documents::viewWanted, this, [this] { m_hasRestoredView = true; });
+    connect(&shell.documents, &Documents::viewWanted, this, [this] { m_maySelect = true; });
     connect(&shell.messages, &Messages::announced, this, [this](const QString& text) { m_expiring.erase(text); });
     connect(&shell.bench.appearance, &Appearance::languageChanged, &shell, [this] { m_hasNewLanguage = true; });
 }
@@ -56,7 +56,8 @@ void ScreenChecks::noteGesture() {
             m_expiring.insert(message.text);
         m_oldWords << message.text;
     }
-    if (m_computer.isAnswered() && !m_left) m_hasRestoredView = false;
+    // A gesture before the first frame of a run may select something in it.
+    if (m_left || m_computer.isAnswered()) m_maySelect = m_left.has_value();
 }
 
 void ScreenChecks::seeBatch() {
@@ -64,6 +65,7 @@ void ScreenChecks::seeBatch() {
     m_told.noteBatch(feed, m_computer.shell().part<RunActions>().engineSize().value_or(StepSize::Normal));
     if (const std::int64_t before = std::exchange(m_step, feed.view()->step); before != m_step) {
         m_isForward = m_step > before && (feed.movement().isStep || feed.movement().flows);
+        m_keepsBadge = std::exchange(m_badge, feed.progress().badge) == feed.progress().badge;
         checkStepMoves();
         // A step that cuts a motion short, or has none, makes the picture jump.
         if (!m_isForward) m_rules.skipTo(*feed.view());
@@ -101,7 +103,7 @@ void ScreenChecks::checkFirstFrameOfRun(const Left& left) {
     auto& inside = StageViewAccess::of(stage);
     if (stage.isVisible() && labelsOf(inside.shownScene()) != labelsOf(inside.scene))
         reportFault("A run begins with the picture of another", labelsOf(inside.shownScene()).join('|'));
-    const bool maySelect = m_hasRestoredView || shell.part<Poll>().isRevealed();
+    const bool maySelect = m_maySelect || shell.part<Poll>().isRevealed();
     if (!maySelect && left.selection != Selection() && shell.bench.lens.selection() == left.selection)
         reportFault("A selection has outlasted its run");
     if (!maySelect && stage.selection() && shell.bench.lens.selection() == Selection())
@@ -158,7 +160,8 @@ void ScreenChecks::checkRules() {
         return m_rules.skipTo(*feed.view());
     const QString caption = m_captions->forClass().caption;
     const EventId told = feed.progress().comparison ? kNoEvent : m_told.eventOf(caption).value_or(kNoEvent);
-    m_rules.see({picture, inside.scene, *feed.view(), feed.trace(), caption, told, feed.movement().flows});
+    m_rules.see(
+        {picture, inside.scene, *feed.view(), feed.trace(), caption, told, feed.movement().flows, m_keepsBadge, true});
     for (const QString& kind : m_rules.faults.keys())
         reportFault("A frame is false. " + kind.section(':', 0, 0), kind + ", " + m_rules.faults.take(kind));
 }

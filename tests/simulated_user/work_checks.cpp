@@ -7,6 +7,8 @@
 #include "tests/simulated_user/replay_check.h"
 #include "ui/features/course/answer_history.h"
 #include "ui/features/course/poll.h"
+#include "ui/widgets/authoring/lesson_recorder.h"
+#include "ui/widgets/authoring/lesson_recorder_draft.h"
 #include "ui/widgets/branches/lecture_list.h"
 #include "ui/widgets/guide/guide_run.h"
 #include "ui/widgets/playback/undo_actions.h"
@@ -93,7 +95,9 @@ void WorkChecks::noteGesture(const Gesture& gesture) {
     if (gesture.verb == "launch") {
         const bool isKnown =
             m_last && m_done.gestures == 0 && !m_last->sight.isEmpty() && m_computer.window().isVisible();
-        m_killed = isKnown ? m_last : std::nullopt;
+        // A lesson's draft comes back as one more branch, which is then shown.
+        const bool hasDraft = isKnown && m_computer.shell().part<LessonRecorder>().draft().hasUnsavedWork();
+        m_killed = isKnown && !hasDraft ? m_last : std::nullopt;
     }
     if (!m_computer.runs() || gesture.verb == "wait") return;
     // The lesson recorder may replace a document's file.

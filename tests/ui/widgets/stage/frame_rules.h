@@ -22,8 +22,10 @@ struct Frame {
     const ClusterView& view;   ///< the run, which may be ahead of the picture
     const Trace& trace;
     QString caption;
-    EventId told = kNoEvent;  ///< the newest event that the caption tells of
-    bool flows = false;       ///< Time passes without steps, so a message is drawn only in the middle of its way.
+    EventId told = kNoEvent;    ///< the newest event that the caption tells of
+    bool flows = false;         ///< Time passes without steps, so a message is drawn only in the middle of its way.
+    bool keepsBadge = false;    ///< The badge was true before the step too, so it may come on whenever there is room.
+    bool mayBeCrowded = false;  ///< A small or full picture has no room to show that a message has advanced.
 };
 
 class FrameRules {
@@ -42,6 +44,7 @@ public:
     void see(const Frame& frame) {
         const bool isNewStep = std::exchange(m_step, frame.view.step) != frame.view.step;
         if (isNewStep) m_stepBegan = std::exchange(m_now, frame.view.now);
+        else if (frame.flows) m_stepBegan = m_now = frame.view.now;
         if (isNewStep) m_firstOfStep = m_read;
         if (isNewStep) m_cellsAtStart = m_cellsAtEnd;
         m_cellsAtEnd = cellsOf(frame.atRest);
@@ -71,7 +74,7 @@ private:
         const Event* end = nullptr;
         QPointF place;
         QPolygonF route;
-        double along = 0;
+        double along = 0, opacity = 1;
         bool isSolid = false, isRerouted = false;
         int stillFrames = 0;
 
@@ -113,6 +116,7 @@ private:
                                           place,
                                           thing.route,
                                           distanceAlong(thing.route, place),
+                                          thing.opacity,
                                           thing.opacity == 1};
         }
         return all;
@@ -128,7 +132,7 @@ private:
             if (seen.isOnItsWay()) checkEffectWaits(frame, seen);
             const auto was = m_before.find(number);
             const bool falls = was != m_before.end() && seen.place.y() > was->second.place.y() &&
-                               seen.place.x() == was->second.place.x();
+                               seen.place.x() == was->second.place.x() && seen.opacity < was->second.opacity;
             if (seen.end && !seen.isSolid && falls) checkLossFollowsCrash(frame, seen);
         }
         for (const auto& [number, gone] : m_before) {
@@ -160,7 +164,9 @@ private:
         if (seen.end->kind != EventKind::PacketLost || !sender || sender->life != ServerLife::Down) return;
         const Event* crash = frame.trace.newest({{EventKind::ServerCrashed}, seen.sent.actor, frame.trace.size()});
         const ShapeGroup* card = frame.picture.find({HitKind::Server, sender->id});
-        if (card && crash && crash->time <= seen.end->time && card->shapes.front().fill != crashedColors(false).fill)
+        if (!card || !crash || crash->time > seen.end->time) return;
+        if (const QColor fill = card->shapes.front().fill;
+            fill != crashedColors(false).fill && fill != crashedColors(true).fill)
             note("Drops before its server is down", seen);
     }
 
@@ -193,7 +199,7 @@ private:
                 if (behind.along > ahead.along + 1) note("Overtakes", behind);
                 const QRectF overlap = ahead.thing->bounds & behind.thing->bounds;
                 if (ahead.thing->queue != 0 && behind.thing->queue == ahead.thing->queue && overlap.width() > 0.2 * em)
-                    note("Overlaps the cell ahead", behind);
+                    note("Overlaps the cell ahead", behind, QStringLiteral("behind event %1").arg(ahead.sent.id));
             }
     }
     static SimTime arrivalOf(const Sighting& seen, const Frame& frame) {
@@ -218,7 +224,7 @@ private:
             isBehind = true;
             if (seen.end->id <= frame.told)
                 note("The caption is ahead of", seen, frame.caption + QStringLiteral(" (event %1)").arg(frame.told));
-            if (isNewBadge) note("The badge is ahead of", seen, badge);
+            if (isNewBadge && !frame.keepsBadge) note("The badge is ahead of", seen, badge);
         }
         const bool isOfThisStep = frame.told >= m_firstOfStep && frame.view.subject.end == frame.view.step;
         if (isNewCaption && isOfThisStep && !isBehind && !frame.flows) checkCounts(frame);
@@ -278,17 +284,23 @@ private:
             return other.second.sent.id < seen.sent.id && other.second.sharesLaneWith(seen);
         };
         if (std::ranges::any_of(now, isAhead) || !hasRoom(frame, seen, now)) return false;
+        if (frame.mayBeCrowded && !isOnItsWayInPicture(frame, seen)) return false;
         const SimTime arrival = arrivalOf(seen, frame);
         if (arrival == kNever || m_held.contains(seen.thing->target.sequence)) return false;
         const SimTime passed = std::min(arrival, m_now) - std::max(m_stepBegan, seen.sent.time);
         return passed.us > (arrival - seen.sent.time).us / 20;
     }
 
+    /// It arrives in this step, or the picture at rest has it farther along.
+    static bool isOnItsWayInPicture(const Frame& frame, const Sighting& seen) {
+        const ShapeGroup* atRest = frame.atRest.find(seen.thing->target);
+        if (!atRest) return seen.end && seen.end->kind == EventKind::PacketDelivered;
+        return distanceAlong(seen.route, atRest->bounds.center()) > seen.along + 16 * frame.picture.scale;
+    }
+
     /// A picture at rest has to be readable, so messages that fill half of their link cannot advance in it.
-    /// Neither can one that has another beside it where the clients' wires run together, or that touches the end.
+    /// Neither can one that has another beside it where the clients' wires run together.
     bool hasRoom(const Frame& frame, const Sighting& seen, const Sightings& now) const {
-        if (lengthOf(seen.route) - seen.along < seen.thing->bounds.height() / 2 + 16 * frame.picture.scale)
-            return false;
         const auto isInTheWay = [&](const auto& other) {
             return &other.second != &seen &&
                    QLineF(other.second.place, seen.place).length() < 2.5 * seen.thing->bounds.height();
