@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where a question starts that the lecturer has typed after its result.
+#include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/own_questions.h"
 #include "tests/engine/script_of.h"
 
@@ -19,10 +20,9 @@ private slots:
         const Trace& trace = run.own.trace();
         const Verdict* verdict = trace.lastVerdict(trace.size());
         QVERIFY(verdict);
-        ResultChoice choice;
-        choice.at = placeOf(*verdict);
-        choice.title = "Does anything change?";
-        const std::vector<OwnQuestion> questions = ownQuestionsOf(resultsOf(trace, 0, {choice}), trace, {});
+        BranchInfo branch;
+        branch.choices = {{.at = placeOf(*verdict), .title = "Does anything change?"}};
+        const std::vector<OwnQuestion> questions = ownQuestionsOf(resultsOf(trace, 0, branch), trace, branch);
         QCOMPARE(questions.size(), 1U);
         QVERIFY(questions.front().start == RunPlace());
     }
