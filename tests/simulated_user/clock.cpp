@@ -13,6 +13,7 @@ namespace {
 using namespace std::chrono;
 
 thread_local bool isTakenOver = false;
+static_assert(std::is_trivially_destructible_v<decltype(isTakenOver)>);
 nanoseconds passed{}, perLook{};
 sys_seconds firstDate = sys_days(2027y / March / 1) + 9h;
 
