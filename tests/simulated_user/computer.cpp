@@ -7,6 +7,7 @@
 #include "tests/simulated_user/gesture.h"
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/files/document_actions.h"
+#include "ui/widgets/stage/stage_frame.h"
 #include "ui/widgets/stage/stage_private.h"
 #include "ui/widgets/stage/twin_stages.h"
 
@@ -67,7 +68,12 @@ void Computer::launch(const QString& argument) {
     m_stages = {&m_window->part<TwinStages>().stage()};
     for (StageView* stage : m_window->part<TwinStages>().findChildren<StageView*>())
         if (stage != m_stages.front()) m_stages.push_back(stage);
-    for (const char* id : kLeftOut) shell().actions.action(id).disconnect(&shell().actions);
+    for (const char* id : kLeftOut) {
+        QAction& action = shell().actions.action(id);
+        action.disconnect(&shell().actions);
+        // Qt has toggled its check mark, although nothing happens.
+        connect(&action, &QAction::triggered, this, [this] { shell().refresh(); });
+    }
     connect(&m_window->client(), &LabClient::asked, this, [this] {
         if (m_isEarly) QCoreApplication::postEvent(this, new QEvent(QEvent::User), Qt::HighEventPriority);
     });
@@ -103,7 +109,8 @@ bool Computer::showsPicture() {
 }
 
 bool Computer::isAtRest() const {
-    return isAnswered() && !progress().playing && !StageViewAccess::of(stage()).frame.isActive();
+    return isAnswered() && !progress().playing && !StageViewAccess::of(stage()).frame.isActive() &&
+           !m_window->part<TwinStages>().beside().stage().isMoving();
 }
 
 QWidget& Computer::front() const {

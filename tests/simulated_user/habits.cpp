@@ -137,6 +137,7 @@ void Habits::planInMainWindow(const Computer& computer) {
         {{4, 8, 3}, [&] { planAction(computer, false); }},
         {{1, 3, 24}, [&] { planLectureEdit(computer); }},
         {{2, 12, 12}, [this] { planUndo(); }},
+        {{1, 4, 2}, [this] { planComparison(); }},
         {{2, 4, 5}, [this] { planFiles(); }},
         {{6, 5, 6}, [&] { planSetting(computer); }},
         {{4, 2, 1}, [this] { planOpening(); }},
@@ -227,6 +228,14 @@ void Habits::planExperiment() {
     plan({"menu " + anyOf({"write", "write", "read", "watch", "lock", "race", "client.add", "release", "fault.split",
                            "fault.heal", "traffic", "sandbox.newExperiment", "question.ask"})});
     if (below(4) == 0) plan({"key Ctrl+Z.", "key Ctrl+Y."});
+}
+
+// Only a branch can be compared, and an action after a step back makes one.
+void Habits::planComparison() {
+    plan({"key Right", "key Right.", "key Left.", "menu " + anyOf({"write", "read", "fault.split"}) + '.', "key D."});
+    for (int i = 2 + below(4); i > 0; --i)
+        plan({"key " + anyOf({"Right.", "Right.", "Right", "Left.", "X.", "Shift+Right."})});
+    if (below(4) > 0) plan({"key " + anyOf({"D", "Shift+A", "Shift+B"})});
 }
 
 void Habits::planLectureEdit(const Computer& computer) {

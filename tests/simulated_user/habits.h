@@ -41,6 +41,7 @@ private:
     void planOnPicture(const Computer& computer);
     void planAction(const Computer& computer, bool byKey);
     void planExperiment();
+    void planComparison();
     void planLectureEdit(const Computer& computer);
     void planUndo();
     void planFiles();

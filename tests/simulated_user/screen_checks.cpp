@@ -8,7 +8,10 @@
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/dialog_pages.h"
+#include "ui/widgets/stage/stage_frame.h"
 #include "ui/widgets/stage/stage_private.h"
+#include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -173,6 +176,22 @@ void ScreenChecks::checkDialogs() const {
             reportFault("A dialog has stayed at a phone's size", dialog->windowTitle());
 }
 
+void ScreenChecks::checkComparison() const {
+    const TraceFeed& shown = m_computer.feed();
+    if (!shown.progress().comparison || !m_computer.stage().isVisible()) return;
+    const auto& twins = m_computer.shell().part<TwinStages>();
+    const bool isAsked = shown.progress().asks || shown.beside().progress().asks;
+    const auto check = [isAsked](const StageFrame& frame, const TraceFeed& feed) {
+        // One branch must not give away the answer to the question of the other.
+        const bool isSilent = isAsked && !feed.progress().asks;
+        expectEqual(
+            "The caption of a compared branch is out of date", frame.sentence(),
+            isSilent ? QString() : headlineOf(narrationOf(feed.trace()), feed.trace(), *feed.view(), feed.progress()));
+    };
+    check(twins.shown(), shown);
+    check(twins.beside(), shown.beside());
+}
+
 QString ScreenChecks::visibleTexts() const {
     QStringList texts{m_computer.window().windowTitle(), m_captions->caption(), m_captions->forClass().heading};
     static const QRegularExpression clock("\\d:\\d\\d");
@@ -193,6 +212,7 @@ void ScreenChecks::seeRest() {
     if (shell.picture.isBehind() || m_computer.stage().isMoving() || shell.messages.find("busy"))
         reportFault("The window does not come to rest");
     checkDialogs();
+    checkComparison();
     const StageView& stage = m_computer.stage();
     m_hasRested = true;
     m_sizeAtRest = stage.isVisible() && !stage.isProjected() ? stage.size() : QSize();

@@ -44,6 +44,7 @@ private:
     void checkLanguage();
     void checkRules();
     void checkDialogs() const;
+    void checkComparison() const;
     QString visibleTexts() const;
 
     const Computer& m_computer;
