@@ -318,8 +318,9 @@ void Branches::leaveLesson() {
 Phrase Branches::execute(const Command& command, bool continues) {
     if (Phrase why = refusalOfMove(shown().lab, command); !why.empty()) return why;
     if (!continues && !command.isOfRealClient()) beginAction();
-    if (const BranchInfo& info = m_all.at(m_shownId).info; m_shownId == kLesson || info.wasLesson || isOfFile(info) ||
-                                                           shown().player.tells() || shown().player.isReplaying()) {
+    const BranchInfo& info = m_all.at(m_shownId).info;
+    if (m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() ||
+        shown().player.isReplaying() || (!continues && hasBookmarkAhead())) {
         if (Phrase why = Lab(shown().lab).execute(command); !why.empty())
             return why;  // what is refused changes nothing
         fork();

@@ -193,6 +193,8 @@ private:
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);
     void fork();
+    /// A question or a note that lies ahead belongs to the run as it goes on without a new action.
+    bool hasBookmarkAhead() const;
     /// As a branch of its own, under a new id.
     void keepAsEarlier(Branch lesson);
     /// The lesson is about to be replaced by `next`; gives the marks that go over to that.

@@ -31,11 +31,11 @@ std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>
 
 /// A branch has copies of the questions in the past that it shares, and they follow an edit of the original.
 void rewordQuestion(std::vector<Bookmark>& marks, const std::string& oldQuestion, const Bookmark& edited) {
-    const auto copy = std::ranges::find(marks, edited.at.step, [](const Bookmark& mark) { return mark.at.step; });
-    if (copy == marks.end() || textsOf(*copy).question != oldQuestion) return;
-    const BookmarkTexts texts{textsOf(*copy).note, textsOf(edited).question};
-    if (texts.isEmpty()) marks.erase(copy);
-    else *copy = bookmarkWith(copy->at, texts);
+    const BookmarkTexts copy = textsAt(edited.at.step, marks), texts{copy.note, textsOf(edited).question};
+    if (copy.question != oldQuestion || copy.question == texts.question) return;
+    std::erase_if(marks, [&edited](const Bookmark& mark) { return mark.at.step == edited.at.step; });
+    if (!texts.isEmpty())
+        marks.insert(std::ranges::upper_bound(marks, edited.at, {}, &Bookmark::at), bookmarkWith(edited.at, texts));
 }
 
 /// False if it was given up.
@@ -220,9 +220,15 @@ void Branches::applyBookmarksInSight() {
 void Branches::setBookmark(Bookmark bookmark) {
     BranchInfo& info = m_all.at(m_shownId).info;
     const std::string oldQuestion = textsAt(bookmark.at.step, info.bookmarks).question;
-    for (auto& [id, branch] : m_all)
-        if (id != m_shownId && !oldQuestion.empty() && sharedPast(id, m_shownId).events > 0)
-            rewordQuestion(branch.info.bookmarks, oldQuestion, bookmark);
+    std::set<int> heirs{m_shownId};
+    for (auto& [id, branch] : m_all) {
+        const BranchInfo& other = branch.info;
+        if (id == m_shownId || sharedPast(id, m_shownId).events == 0) continue;
+        const bool inherits = heirs.contains(other.parent) && bookmark.at.time <= other.leftTime &&
+                              !other.deeds.empty() && bookmark.at.step <= other.deeds.front().step;
+        if (inherits) heirs.insert(id);
+        if (inherits || !oldQuestion.empty()) rewordQuestion(branch.info.bookmarks, oldQuestion, bookmark);
+    }
     std::erase_if(info.bookmarks, [&](const Bookmark& mark) { return mark.at.step == bookmark.at.step; });
     info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, bookmark.at, {}, &Bookmark::at),
                           std::move(bookmark));

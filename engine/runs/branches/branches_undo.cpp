@@ -96,8 +96,14 @@ void Branches::beginAction() {
     m_begun.emplace(m_shownId, placeOf(shown()));
 }
 
+bool Branches::hasBookmarkAhead() const {
+    const Branch& branch = m_all.at(m_shownId);
+    return !branch.info.bookmarks.empty() && branch.info.bookmarks.back().at > placeOf(*branch.run);
+}
+
 void Branches::leaveActionsAhead() {
-    if (actions()->empty() || actions()->back().last.step < shown().lab.step()) return;
+    const bool hasActionAhead = !actions()->empty() && actions()->back().last.step >= shown().lab.step();
+    if (!hasActionAhead && !hasBookmarkAhead()) return;
     fork();
     shown().player.forgetFuture();
     if (m_both) pairUp();
