@@ -287,9 +287,10 @@ void Journeys::addTo(StageScene& frame, const Schedule& schedule, double ms) con
     std::vector<Traveler> travelers;
     for (const Journey& journey : m_journeys) {
         const bool isOver = journey.fate != Fate::GoesOn && ms >= schedule.msOf(journey.movesUntil);
-        const bool hasLeft = ms >= schedule.msOf(journey.firstStill) + journey.delayMs;
-        if (hasLeft && !(isOver && journey.fate == Fate::Arrives))
-            travelers.push_back({&journey, journey.distanceAt(schedule, ms), isOver});
+        const double sentMs = schedule.msOf(journey.firstStill);
+        // One that still waits at its sender is hidden, and holds up those behind it.
+        if (ms >= sentMs && !(isOver && journey.fate == Fate::Arrives))
+            travelers.push_back({&journey, journey.distanceAt(schedule, ms), isOver, ms < sentMs + journey.delayMs});
     }
     keepInOrder(travelers);
     for (const Traveler& traveler : travelers) {

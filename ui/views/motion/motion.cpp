@@ -21,8 +21,8 @@ void clearWayOfMessages(StageScene& frame) {
 }
 
 bool hasWordsAt(const ShapeGroup& thing, QPointF place) {
-    if (thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client)
-        return thing.bounds.contains(place);
+    const bool isCard = thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client;
+    if (isCard && thing.bounds.contains(place)) return true;
     const auto isThere = [place](const Shape& one) { return one.kind == ShapeKind::Label && one.rect.contains(place); };
     const bool travels = isMessageThing(thing) || (thing.key.isEmpty() && !thing.route.isEmpty());
     return !travels && thing.opacity == 1 && std::ranges::any_of(thing.shapes, isThere);

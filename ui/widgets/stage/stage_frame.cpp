@@ -71,6 +71,8 @@ StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
     column()->addWidget(m_words);
     connect(m_act, &QToolButton::clicked, &actions.action("compare.swap"), &QAction::trigger);
     connect(m_only, &QToolButton::clicked, this, [this] { onlyAction().trigger(); });
+    for (const char* id : {"compare.swap", "compare.onlyA", "compare.onlyB"})
+        connect(&actions.action(id), &QAction::changed, this, &StageFrame::refreshButtons);
 }
 
 QAction& StageFrame::onlyAction() const {
@@ -102,15 +104,21 @@ int StageFrame::heightForWords(const Theme& theme, int width) const {
     return std::min(height, heightInFrame(QStringLiteral("x\nx\nx\nx"), font, width));
 }
 
+bool StageFrame::isWide() const { return width() > 44 * m_name->fontInfo().pixelSize(); }
+
+void StageFrame::refreshButtons() {
+    const QString letter = ComparisonWords::letter(comparisonSideOf(m_feed));
+    m_act->setText(m_isShown ? tr("Active") : tr("Activate (X)"));
+    m_act->setToolTip(m_actions.action("compare.swap").toolTip());
+    m_only->setText(isWide() ? tr("Only %1 (Shift+%1)").arg(letter) : onlyAction().text());
+    m_only->setToolTip(onlyAction().toolTip());
+}
+
 void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     const Progress& progress = m_feed.progress();
     const std::size_t side = comparisonSideOf(m_feed);
     const QString letter = ComparisonWords::letter(side);
-    const bool wide = width() > 44 * m_name->fontInfo().pixelSize();
-    m_act->setText(m_isShown ? tr("Active") : tr("Activate (X)"));
-    m_act->setToolTip(m_actions.action("compare.swap").toolTip());
-    m_only->setText(wide ? tr("Only %1 (Shift+%1)").arg(letter) : onlyAction().text());
-    m_only->setToolTip(onlyAction().toolTip());
+    refreshButtons();
     m_head->setVisible(progress.comparison.has_value());
     m_words->setVisible(progress.comparison.has_value());
     setStyleProperty(*this, "twin", progress.comparison && m_isShown ? letter : QString());
@@ -126,7 +134,7 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     m_name->setText(publicBranchName(progress.branch));
     if (progress.comparison->alignment != Alignment::Time)
         m_origin->setText(timeText(m_feed.view()->now, m_feed.trace()));
-    else m_origin->setText(wide ? branchOrigin(progress.branch) : QString());
+    else m_origin->setText(isWide() ? branchOrigin(progress.branch) : QString());
     showWords(theme, wordsHeight);
     if (asked && !progress.asks) m_sentence.clear();
     m_words->setText(withUnbrokenQuantities(m_sentence));

@@ -32,6 +32,8 @@ public:
 
 private:
     QAction& onlyAction() const;
+    bool isWide() const;
+    void refreshButtons();
     QFont wordsFont(const Theme& theme) const;
     void showWords(const Theme& theme, int height);
 
