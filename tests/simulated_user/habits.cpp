@@ -38,7 +38,7 @@ QString number(int value) { return QString::number(value); }
 }  // namespace
 
 Habits::Habits(std::uint64_t seed)
-    : m_dice(seed), m_place(seed % static_cast<int>(Place::Count_)), m_hasProjector(seed % 4 == 0) {
+    : m_dice(seed), m_place(seed % static_cast<int>(Place::Count_)), m_hasProjector(seed % 2 == 0) {
     if (m_hasProjector) plan({"projector"});
     planOpening();
 }
@@ -106,7 +106,8 @@ Gesture Habits::next(const Computer& computer) {
         QWidget& front = computer.front();
         if (const auto* menu = qobject_cast<QMenu*>(&front)) planInMenu(*menu);
         else if (&front != &computer.window()) planInDialog(front);
-        else planInMainWindow(computer);
+        else if (m_steps.empty()) planInMainWindow(computer);
+        else m_steps.front()(computer), m_steps.pop_front();
     }
     QString line = m_planned.front();
     m_planned.pop_front();
@@ -125,6 +126,9 @@ void Habits::planInMainWindow(const Computer& computer) {
     };
     const auto key = [this](const QStringList& keys) { return [this, keys] { plan({"key " + anyOf(keys)}); }; };
     const bool asks = computer.shell().actions.action("question.option1").isEnabled();
+    // A routine leaves the place where the seed has begun.
+    constexpr int kGesturesInPlace = 100;
+    const int ofRoutine = m_gestures > kGesturesInPlace ? 200 : 0;
     const std::vector<Intention> intentions{
         {{90, 24, 40}, key({"PgDown"})},
         {{16, 20, 14}, key({"PgUp", "PgUp", "Right", "Left", "Space", "Space"})},
@@ -141,6 +145,8 @@ void Habits::planInMainWindow(const Computer& computer) {
         {{2, 4, 5}, [this] { planFiles(); }},
         {{6, 5, 6}, [&] { planSetting(computer); }},
         {{4, 2, 1}, [this] { planOpening(); }},
+        {{8, 5, 5}, [&] { planThereAndBack(computer); }},
+        {{ofRoutine, ofRoutine, ofRoutine}, [this] { planRoutine(); }},
     };
     if (computer.shell().messages.find("recovery") && below(3) > 0)
         return plan({"click " + DocumentActions::tr("Recover") + '.'});
@@ -162,8 +168,11 @@ void Habits::planInMenu(const QMenu& menu) {
 
 void Habits::planInDialog(QWidget& dialog) {
     const int share = below(10);
+    const auto* box = qobject_cast<QMessageBox*>(&dialog);
+    const QAbstractButton* discard = box ? box->button(QMessageBox::Discard) : nullptr;
     if (qobject_cast<QFileDialog*>(&dialog)) plan({share == 0 ? "key Esc" : anyOf({"file one.lab.", "file two.lab."})});
-    else if (qobject_cast<QMessageBox*>(&dialog)) planControl(dialog);
+    else if (discard && !m_steps.empty() && share > 2) plan({"click " + discard->text().remove('&') + '.'});
+    else if (box) planControl(dialog);
     else if (share < 3) plan({"key Esc"});
     else if (share < 6 && hasTextFieldFocus()) plan({"type " + newText(), "key Return"});
     else if (share < 7) plan({"key " + anyOf({"Return", "Down", "Tab", "PgDown"})});
@@ -190,10 +199,8 @@ void Habits::planOnPicture(const Computer& computer) {
     if (control == controls.end()) return planControl(computer.window());
     std::map<HitKind, std::vector<QPoint>> kinds;
     for (const ShapeGroup& thing : stage.scene().things) {
-        const QPointF at = stage.sceneTransform().map(thing.middle());
-        if (thing.target && stage.rect().contains(at.toPoint()))
-            kinds[thing.target.kind].emplace_back(qRound(at.x() * 1000 / stage.width()),
-                                                  qRound(at.y() * 1000 / stage.height()));
+        const QPoint at = thousandthsOf(stage, thing.middle());
+        if (thing.target && QRect(0, 0, 1000, 1000).contains(at)) kinds[thing.target.kind].push_back(at);
     }
     if (kinds.empty()) return;
     const auto anyPoint = [&] {

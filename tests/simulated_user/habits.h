@@ -8,6 +8,7 @@
 #include <QStringList>
 
 #include <deque>
+#include <functional>
 
 class QMenu;
 class QWidget;
@@ -48,11 +49,31 @@ private:
     void planSetting(const Computer& computer);
     int drawWaitMs();
 
+    // routines.cpp has the rest. A step plans its gestures when its turn has come.
+    using Step = std::function<void(const Computer&)>;
+    /// Adds so many steps, each of which is any of these.
+    void mix(int count, const std::vector<Step>& steps);
+    Step stepOf(const QStringList& lines);
+    Step stepOfAny(const QStringList& lines);
+    Step anyEdit();
+    QString anyLink();
+    void planDrag(const Computer& computer);
+    void planRow(const Computer& computer);
+    void planOwnWork();
+    void planRoutine();
+    void planUndoRoutine();
+    void planFileRoutine();
+    void planStudyRoutine();
+    void planChallengeRoutine();
+    void planSecondVisit();
+    void planThereAndBack(const Computer& computer);
+
     Prng m_dice;
     std::uint64_t m_place;
     bool m_hasProjector;
     Role m_role = Role::Follower;
     std::deque<QString> m_planned;
+    std::deque<Step> m_steps;
     int m_gestures = 0, m_texts = 0;
 };
 

@@ -140,6 +140,11 @@ QPoint pointIn(const QWidget& widget, QPoint thousandths) {
     return {widget.width() * thousandths.x() / 1000, widget.height() * thousandths.y() / 1000};
 }
 
+QPoint thousandthsOf(const StageView& stage, QPointF inScene) {
+    const QPointF at = stage.sceneTransform().map(inScene);
+    return {qRound(at.x() * 1000 / stage.width()), qRound(at.y() * 1000 / stage.height())};
+}
+
 QList<QAction*> usableEntriesOf(const QMenu& menu) {
     QList<QAction*> entries = menu.actions();
     entries.removeIf(

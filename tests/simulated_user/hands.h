@@ -11,6 +11,10 @@ class QAction;
 class QMenu;
 class QWidget;
 
+namespace zab {
+class StageView;
+}
+
 namespace zab::tests {
 
 class Computer;
@@ -25,6 +29,7 @@ QList<Control> controlsIn(QWidget& window);
 /// Returns the widget of that name in the window in front, or else in the main window.
 QWidget* controlNamed(const Computer& computer, const QString& name);
 QPoint pointIn(const QWidget& widget, QPoint thousandths);
+QPoint thousandthsOf(const StageView& stage, QPointF inScene);
 QList<QAction*> usableEntriesOf(const QMenu& menu);
 bool hasTextFieldFocus();
 

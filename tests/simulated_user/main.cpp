@@ -7,6 +7,8 @@
 #include "tests/simulated_user/file_checks.h"
 #include "tests/simulated_user/habits.h"
 #include "tests/simulated_user/hands.h"
+#include "tests/simulated_user/progress_checks.h"
+#include "tests/simulated_user/repetition_checks.h"
 #include "tests/simulated_user/replay_check.h"
 #include "tests/simulated_user/screen_checks.h"
 #include "tests/simulated_user/work_checks.h"
@@ -52,6 +54,7 @@ private:
         m_screen.watchNewWindow();
         m_work.watchNewWindow();
         m_files.watchNewWindow();
+        m_progress.watchNewWindow();
         Actions& actions = m_computer.shell().actions;
         QStringList known;
         for (const ActionSpec& spec : actions.specs()) {
@@ -89,6 +92,8 @@ private:
         const bool hasRested = gesture.waitMs == Gesture::kUntilRest && waitForRest();
         m_work.look(hasRested);
         m_files.look(hasRested);
+        m_progress.look(hasRested);
+        m_repetitions.look(hasRested);
         if (!hasRested || !m_computer.window().isVisible()) return;
         // A replay or a painting costs as much as several gestures, so only some of the rests get one.
         const bool isCheap = m_computer.feed().trace().size() < kLongestReplayed;
@@ -109,6 +114,8 @@ private:
         m_screen.noteGesture();
         m_work.noteGesture(gesture);
         m_files.noteGesture(gesture);
+        m_progress.noteGesture(gesture);
+        m_repetitions.noteGesture(gesture);
         m_computer.drawLuck(gesture.luck);
         perform(gesture, m_computer);
         return true;
@@ -119,6 +126,8 @@ private:
     ScreenChecks m_screen{m_computer};
     WorkChecks m_work{m_computer};
     FileChecks m_files{m_computer};
+    ProgressChecks m_progress{m_computer};
+    RepetitionChecks m_repetitions{m_computer};
     std::optional<Gesture> m_last, m_next;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/simulated_user/screen_checks.h"
 
+#include "tests/simulated_user/clock.h"
 #include "tests/simulated_user/computer.h"
 #include "tests/simulated_user/replay_check.h"
 #include "ui/features/course/poll.h"
@@ -50,7 +51,7 @@ void ScreenChecks::watchNewWindow() {
 void ScreenChecks::noteGesture() {
     if (!m_computer.runs()) return;
     m_rules.forgetLastFrame();
-    if (!std::exchange(m_hasRested, false)) m_sizeAtRest = {};
+    if (!std::exchange(m_hasRested, false)) m_sizeAtRest = {}, m_hadClassWindow = false;
     m_runBefore = m_computer.window().client().run();
     m_expiring.clear();
     m_oldWords = {m_captions->caption(), m_captions->forClass().heading};
@@ -88,6 +89,9 @@ void ScreenChecks::checkStepMoves() {
 void ScreenChecks::seeFrame() {
     if (m_hasNewLanguage) checkLanguage();
     m_wasMoving = m_computer.stage().isMoving();
+    // A slow turn of the engine drops frames, and a whole fade may have passed in them.
+    const std::chrono::milliseconds last = std::exchange(m_frameTime, clock::elapsed());
+    if (m_frameTime - last > std::chrono::milliseconds(2 * Computer::kFrameMs)) m_rules.forgetLastFrame();
     if (!std::exchange(m_hasNewFrame, false)) return;
     if (const std::optional<Left> left = std::exchange(m_left, std::nullopt)) checkFirstFrameOfRun(*left);
     checkClaim();
@@ -213,6 +217,10 @@ void ScreenChecks::seeRest() {
         reportFault("The window does not come to rest");
     checkDialogs();
     checkComparison();
+    const WindowState& state = shell.mode.state();
+    if (std::exchange(m_hadClassWindow, state.hasClassWindow()) && !state.presents && !state.hasPresenterView &&
+        state.isBlank)
+        reportFault("The blank of the class's screen has fallen on the lecturer");
     const StageView& stage = m_computer.stage();
     m_hasRested = true;
     m_sizeAtRest = stage.isVisible() && !stage.isProjected() ? stage.size() : QSize();

@@ -49,12 +49,13 @@ private:
 
     const Computer& m_computer;
     CaptionBar* m_captions = nullptr;
+    std::chrono::milliseconds m_frameTime{};
     Left m_shown;
     std::optional<Left> m_left;
     std::set<QString> m_expiring;  ///< These messages must not outlast the run that was shown before the gesture.
     std::uint64_t m_runBefore = 0;
     bool m_maySelect = false, m_hasNewFrame = false, m_isForward = false, m_hasNewLanguage = false;
-    bool m_hasRested = false, m_wasMoving = false, m_keepsBadge = false;
+    bool m_hasRested = false, m_hadClassWindow = false, m_wasMoving = false, m_keepsBadge = false;
     std::optional<Badge> m_badge;
     QSize m_sizeAtRest;  ///< This is set only if the last gesture began at rest, and no step has followed it yet.
     QStringList m_oldWords;

@@ -62,13 +62,13 @@ Work Work::of(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
     return work;
 }
 
-Work Work::ofFile(const QByteArray& text) {
+QStringList Work::branchesIn(const QByteArray& text) {
     const auto parsed = parseDocument(text.toStdString(), "saved.lab");
     const auto* document = std::get_if<Document>(&parsed);
     if (!document || document->damage) giveUp("ZabLab cannot read its own file", QString::fromUtf8(text.left(400)));
     std::vector<BranchInfo> all;
     for (const SavedFuture& branch : document->futures) all.push_back(branch.info);
-    return of(all, all.at(static_cast<std::size_t>(document->shown)));
+    return of(all, all.at(static_cast<std::size_t>(document->shown))).branches;
 }
 
 QString Work::lectureText() const {

@@ -32,7 +32,8 @@ struct Work {
     QStringList branches;  ///< This has a line for each branch that would be worth saving.
 
     static Work of(const std::vector<BranchInfo>& all, const BranchInfo& shown);
-    static Work ofFile(const QByteArray& text);
+    /// The lecture of a file is known only once its runs have been played.
+    static QStringList branchesIn(const QByteArray& text);
 
     /// Returns the examples in their order, with their questions and the actions that answer them.
     QString lectureText() const;

@@ -5,7 +5,6 @@
 #include "tests/simulated_user/computer.h"
 #include "tests/simulated_user/hands.h"
 #include "tests/simulated_user/replay_check.h"
-#include "ui/features/course/answer_history.h"
 #include "ui/features/course/poll.h"
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
@@ -20,7 +19,6 @@
 #include <QListWidget>
 #include <QMessageBox>
 #include <QPlainTextEdit>
-#include <QSettings>
 
 namespace zab::tests {
 namespace {
@@ -59,6 +57,7 @@ void WorkChecks::watchNewWindow() {
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasNewFileState = false; });
     connect(&shell.documents, &Documents::opened, this, [this] { m_done.hasReplaced |= m_hasNewFileState; });
     connect(&shell.documents, &Documents::saved, this, [this](const QString& path) { m_done.savedAs = path; });
+    connect(&m_computer.stage(), &StageView::serverDropped, this, [this] { m_done.hasDragged = true; });
     connect(&shell.messages, &Messages::announced, this, [this] { m_done.hasMessage = true; });
 }
 
@@ -115,8 +114,6 @@ void WorkChecks::noteGesture(const Gesture& gesture) {
     if (const auto* box = qobject_cast<QMessageBox*>(&front); box && box->button(QMessageBox::Discard))
         connect(box->button(QMessageBox::Discard), &QAbstractButton::clicked, this,
                 [this] { m_done.hasDiscarded = true; });
-    if (const auto* erase = front.findChild<QAbstractButton*>("erase"))
-        connect(erase, &QAbstractButton::clicked, this, [this] { m_done.hasErased = true; });
     if (!front.isModal()) return;
     for (const QLineEdit* field : front.findChildren<QLineEdit*>()) m_editable.insert(field->text().simplified());
     for (const QPlainTextEdit* field : front.findChildren<QPlainTextEdit*>())
@@ -138,7 +135,6 @@ void WorkChecks::look(bool hasRested) {
         else noteChange(now);
     }
     checkVotes(now);
-    checkProgress();
     checkSaving(now, hasRested);
     m_last = now;
     // A menu or a dialog is still a part of the action that has opened it.
@@ -149,8 +145,7 @@ void WorkChecks::look(bool hasRested) {
     m_done = next;
 }
 
-// --- Nothing disappears
-// ------------------------------------------------------------------------------------------------
+// --- Nothing disappears ---------------------------------------------------------------------------------------------
 
 void WorkChecks::checkTexts(const State& now) const {
     if (did("branch.delete") || did("lecture.delete") || did("redo") || (did("undo") && m_done.undoesEdit)) return;
@@ -215,33 +210,18 @@ void WorkChecks::checkVotes(const State& now) {
         reportFault("The votes on a claim have disappeared", claim);
 }
 
-void WorkChecks::checkProgress() {
-    QSettings settings;
-    settings.beginGroup("answers");
-    std::map<QString, QString> now;
-    for (const QString& key : settings.allKeys()) now[key] = settings.value(key).toString();
-    for (const auto& [key, before] : m_done.hasErased ? now : m_progress) {
-        const auto found = now.find(key);
-        if (found != now.end() && (found->second == before || !key.endsWith("/history"))) continue;
-        if (found == now.end() ||
-            !std::ranges::includes(AnswerHistory(found->second).all(), AnswerHistory(before).all()))
-            reportFault("Study progress has disappeared", key);
-    }
-    m_progress = std::move(now);
-}
-
-// --- Undo and Redo
-// -----------------------------------------------------------------------------------------------------
+// --- Undo and Redo --------------------------------------------------------------------------------------------------
 
 void WorkChecks::noteChange(const State& now) {
     const State& before = *m_last;
     const auto hasDone = [this](const char* action) { return did(action); };
     const bool isSameRun = before.run == now.run;
     const bool hasActed = isSameRun && (now.branch != before.branch || now.actionCount != before.actionCount);
-    const bool hasEdited = !hasActed && now.work.editedText() != before.work.editedText();
-    const bool isUndoableEdit = std::ranges::any_of(kListEdits, hasDone) || std::ranges::any_of(kTextEdits, hasDone);
+    const bool hasEdited = !hasActed && (now.work.editedText() != before.work.editedText() || m_done.hasDragged);
+    const bool isUndoableEdit =
+        m_done.hasDragged || std::ranges::any_of(kListEdits, hasDone) || std::ranges::any_of(kTextEdits, hasDone);
     // An edit of the lecture can be undone from each of its examples.
-    const bool keepsEdits = m_computer.shell().isSandbox() && !did("bookmark.note");
+    const bool keepsEdits = m_computer.shell().isSandbox() && !did("bookmark.note") && !m_done.hasDragged;
     const auto isOutOfReach = [&](const Change& one) {
         return !one.isEdit || !keepsEdits || one.after.branch == BranchInfo::kNone;
     };
@@ -265,7 +245,7 @@ void WorkChecks::noteChange(const State& now) {
 void WorkChecks::checkUndo(const State& now) {
     const State& before = *m_last;
     const bool hasChanged = now.work.editedText() != before.work.editedText() || now.actions != before.actions;
-    if (!isSingle() || now.places != before.places || (!hasChanged && m_undoable.empty())) {
+    if (!isSingle() || (!hasChanged && m_undoable.empty())) {
         m_undoable = m_redoable = {};
         return;
     }
@@ -275,6 +255,7 @@ void WorkChecks::checkUndo(const State& now) {
         const Change change = m_undoable.back();
         m_undoable.pop_back();
         expectEqual("Undo does not restore the lecture", now.work.editedText(), change.before.work.editedText());
+        expectEqual("Undo does not restore the servers' places", now.places, change.before.places);
         if (!change.isEdit) expectEqual("Undo does not restore the actions", now.actions, change.before.actions);
         if (!change.isEdit && !change.before.point.isEmpty() && before.step > change.before.step &&
             before.step >= change.after.step)
@@ -292,6 +273,7 @@ void WorkChecks::checkRedo(const State& now) {
     const Change change = m_redoable.back();
     m_redoable.pop_back();
     expectEqual("Redo does not restore the lecture", now.work.editedText(), change.after.work.editedText());
+    expectEqual("Redo does not restore the servers' places", now.places, change.after.places);
     if (!change.isEdit) expectEqual("Redo does not restore the actions", now.actions, change.after.actions);
     if (!change.isEdit && !change.after.point.isEmpty())
         expectEqual("Redo does not return to the point before Undo", now.point, change.after.point);
@@ -299,8 +281,7 @@ void WorkChecks::checkRedo(const State& now) {
     else m_undoable.clear();
 }
 
-// --- Files
-// -------------------------------------------------------------------------------------------------------------
+// --- Files ----------------------------------------------------------------------------------------------------------
 
 void WorkChecks::checkReplacement(const State& now) {
     const Shell& shell = m_computer.shell();
@@ -335,8 +316,8 @@ void WorkChecks::checkSaving(const State& now, bool hasRested) {
             isSingle() && !m_done.hasReplaced && m_last && m_last->point == now.point && !now.point.isEmpty()) {
             if (!file.open(QIODevice::ReadOnly) || documents.path() != path)
                 reportFault("The saved file is not the document's", path);
-            expectEqual("The file lacks some of the work", Work::ofFile(file.readAll()).savedText(),
-                        now.work.savedText());
+            expectEqual("The file lacks some of the work", Work::branchesIn(file.readAll()).join(" | "),
+                        now.work.branches.join(" | "));
             m_files[path] = now;
             m_saved = now.work.branches;
         }
@@ -350,8 +331,8 @@ void WorkChecks::checkSaving(const State& now, bool hasRested) {
     if (!m_computer.window().isVisible() && documents.isModified() && !m_done.hasDiscarded && m_done.gestures > 0)
         reportFault("ZabLab has quit with unsaved work");
     if (hasRested && !m_computer.shell().showsReal())
-        expectEqual("The journal lacks some of the work", Work::ofFile(m_computer.journal()).savedText(),
-                    now.work.savedText());
+        expectEqual("The journal lacks some of the work", Work::branchesIn(m_computer.journal()).join(" | "),
+                    now.work.branches.join(" | "));
 }
 
 }  // namespace zab::tests

@@ -40,7 +40,7 @@ private:
         std::optional<QString> chosenQuestion = {};  ///< in the lecture's list
         std::optional<std::int64_t> votedAt = {};
         QString savedAs = {};
-        bool hasReplaced = false, hasDiscarded = false, hasErased = false, undoesEdit = false, hasMessage = false;
+        bool hasReplaced = false, hasDiscarded = false, hasDragged = false, undoesEdit = false, hasMessage = false;
         bool hadOffer = false;
     };
     struct Change {
@@ -56,7 +56,6 @@ private:
     void checkLecture(const State& now) const;
     void checkListEdit(const State& now) const;
     void checkVotes(const State& now);
-    void checkProgress();
     void checkUndo(const State& now);
     void checkRedo(const State& now);
     void noteChange(const State& now);
@@ -73,7 +72,6 @@ private:
     std::optional<QStringList> m_saved;  ///< These are the branches in the document's file, if they are known.
     std::map<QString, std::vector<int>> m_claimVotes;
     QString m_lastClaim;
-    std::map<QString, QString> m_progress;
 };
 
 }  // namespace zab::tests

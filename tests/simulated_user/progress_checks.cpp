@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/simulated_user/progress_checks.h"
+
+#include "tests/simulated_user/computer.h"
+#include "ui/features/course/answer_history.h"
+#include "ui/features/course/challenges.h"
+#include "ui/features/course/poll.h"
+#include "ui/features/course/study_record.h"
+#include "ui/widgets/guide/guide_run.h"
+#include "ui/widgets/playback/caption_bar.h"
+
+#include <QAbstractButton>
+#include <QSettings>
+
+namespace zab::tests {
+
+void ProgressChecks::watchNewWindow() {
+    Shell& shell = m_computer.shell();
+    const auto forgetRun = [this] {
+        m_known.clear();
+        m_isRetry = m_hasMoved = false;
+    };
+    forgetRun();
+    connect(&shell.documents, &Documents::opened, this, forgetRun);
+    connect(&shell.actions.action("study.retry"), &QAction::triggered, this, [this] { m_isRetry = true; });
+    for (std::size_t option = 0; option < Poll::kMostOptions; ++option)
+        connect(&shell.actions.action("question.option" + std::to_string(option + 1)), &QAction::triggered, this,
+                [this, option] { m_answer = option; });
+    const Poll& poll = shell.part<Poll>();
+    connect(&poll, &Poll::changed, this, [this, &poll] {
+        if (poll.isRevealed()) m_known.insert(poll.question()->text);
+    });
+    connect(&shell.bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
+        const std::optional<Attempt>& attempt = m_computer.progress().attempt;
+        m_hasMoved = m_hasMoved || (notice.kind == Notice::Kind::Done && attempt && !attempt->win);
+    });
+    connect(&shell, &Shell::savingSettings, this, [this] { m_settingsAtQuit = settings(); });
+}
+
+std::optional<ProgressChecks::Waiting> ProgressChecks::waiting() const {
+    Shell& shell = m_computer.shell();
+    const Poll& poll = shell.part<Poll>();
+    if (!m_computer.isAnswered() || !shell.mode.state().studies() || !poll.takesVotes()) return std::nullopt;
+    return Waiting{poll.question()->text, poll.question()->right,
+                   poll.isOfClaim() ? shell.part<GuideRun>().shown() : nullptr};
+}
+
+void ProgressChecks::noteGesture(const Gesture& gesture) {
+    // A link on the command line may change a setting.
+    if (gesture.verb == "launch" && !gesture.target.isEmpty()) m_settingsAtQuit.reset();
+    if (!m_computer.runs()) return;
+    m_gestures += gesture.countOfPresses();
+    m_waiting = waiting();
+    if (const auto* erase = m_computer.front().findChild<QAbstractButton*>("erase"))
+        connect(erase, &QAbstractButton::clicked, this, [this] { m_hasErased = true; });
+}
+
+void ProgressChecks::look(bool hasRested) {
+    checkNothingIsLost();
+    checkAnswer();
+    if (m_settingsAtQuit && m_computer.window().isVisible())
+        expectEqual("A setting has not come back", settings(), *std::exchange(m_settingsAtQuit, std::nullopt));
+    if (hasRested) checkVerdict(), checkWin();
+    m_gestures = 0;
+    m_answer.reset();
+}
+
+void ProgressChecks::checkNothingIsLost() {
+    QSettings settings;
+    settings.beginGroup("answers");
+    std::map<QString, QString> now;
+    for (const QString& key : settings.allKeys()) now[key] = settings.value(key).toString();
+    if (std::exchange(m_hasErased, false)) m_stored.clear(), m_answeredOn.clear();
+    for (const auto& [key, before] : m_stored) {
+        const auto found = now.find(key);
+        if (found != now.end() && found->second == before) continue;
+        const bool isKept = found != now.end() && (!key.endsWith("/moves") || found->second.toInt() < before.toInt()) &&
+                            (!key.endsWith("/history") ||
+                             std::ranges::includes(AnswerHistory(found->second).all(), AnswerHistory(before).all()));
+        if (!isKept) reportFault("Study progress has disappeared", key);
+    }
+    m_stored = std::move(now);
+}
+
+// Only a day's first answer counts, unless the student has asked to retry the question.
+void ProgressChecks::checkAnswer() {
+    if (!m_waiting) return;
+    const auto& [text, right, claim] = *m_waiting;
+    const bool isSure = m_gestures == 1 && m_answer && !m_computer.shell().part<Poll>().problem();
+    if (!isSure && m_computer.shell().part<Poll>().takesVotes() && !m_computer.progress().playing && !m_answer) return;
+    const bool isFirstOfDay = std::exchange(m_answeredOn[text], StudyRecord::today()) != StudyRecord::today();
+    const bool isRetry = std::exchange(m_isRetry, false);
+    if (!m_known.insert(text).second || !isSure) return;
+    const auto result = *m_answer == right ? StudyRecord::Result::Right : StudyRecord::Result::Wrong;
+    const bool isRecorded = claim ? StudyRecord::judgmentOf(*claim) == static_cast<Truth>(*m_answer)
+                                  : (!isFirstOfDay && !isRetry) || StudyRecord::resultOf(text) == result;
+    if (!isRecorded) reportFault("An answer is not recorded", text.c_str());
+}
+
+void ProgressChecks::checkVerdict() const {
+    const GuideEntry* claim = m_computer.shell().part<GuideRun>().shown();
+    if (!claim || !claim->grade) return;
+    const QString caption = m_computer.shell().part<CaptionBar>().caption();
+    const bool praises = caption.startsWith(GuideRun::tr("You got it."));
+    if (!praises && !caption.startsWith(GuideRun::tr("Not quite."))) return;
+    const std::optional<Truth> said = StudyRecord::judgmentOf(*claim);
+    if (!said || praises != (said == claim->grade->truth))
+        reportFault("A verdict grades what the student has not said", caption);
+}
+
+void ProgressChecks::checkWin() {
+    const Progress& progress = m_computer.progress();
+    if (!progress.attempt || !progress.attempt->win || !std::exchange(m_hasMoved, false)) return;
+    const CourseChallenge* challenge = courseChallengeOf(*progress.branch.script);
+    if (!challenge) return;
+    reportLine("win", QString::number(challenge->number));
+    const int best = StudyRecord::fewestMoves(*challenge);
+    if (best == 0 || best > progress.attempt->moves || StudyRecord::codeOfWin(*challenge).isEmpty())
+        reportFault("A win is not recorded", challenge->path);
+}
+
+QString ProgressChecks::settings() const {
+    QStringList chosen;
+    for (const char* id : {"study", "view.reduceMotion", "view.everything", "present.here", "present.inWindow"})
+        if (m_computer.shell().actions.action(id).isChecked()) chosen << id;
+    return chosen.join(' ');
+}
+
+}  // namespace zab::tests

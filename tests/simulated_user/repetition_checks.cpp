@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/simulated_user/repetition_checks.h"
+
+#include "tests/simulated_user/computer.h"
+#include "tests/simulated_user/replay_check.h"
+#include "tests/simulated_user/work.h"
+#include "ui/widgets/classroom/class_window.h"
+#include "ui/widgets/stage/stage_view.h"
+
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QLabel>
+#include <QRegularExpression>
+#include <QTabBar>
+#include <QTextEdit>
+
+namespace zab::tests {
+namespace {
+
+bool changesOnlyASetting(const Gesture& gesture) {
+    static const QRegularExpression pattern(
+        R"(^(resize |key F[57]$|menu (language\.|theme\.|study$|view\.everything)|wait))");
+    return (gesture.verb + ' ' + gesture.target).contains(pattern);
+}
+
+bool opensARun(const Gesture& gesture) {
+    return (gesture.verb == "paste" && gesture.target.startsWith('#')) || gesture.target == "sandbox.open";
+}
+
+QStringList textsOf(const QWidget& widget) {
+    if (const auto* stage = qobject_cast<const StageView*>(&widget)) return labelsOf(stage->scene());
+    if (const auto* edit = qobject_cast<const QTextEdit*>(&widget)) return {edit->toPlainText()};
+    QStringList texts{widget.property("text").toString(), widget.accessibleName(), widget.accessibleDescription(),
+                      widget.toolTip()};
+    if (const auto* tabs = qobject_cast<const QTabBar*>(&widget))
+        for (int tab = 0; tab < tabs->count(); ++tab) texts << tabs->tabText(tab);
+    if (const auto* list = qobject_cast<const QAbstractItemView*>(&widget); list && list->model())
+        for (int row = 0; row < std::min(20, list->model()->rowCount()); ++row)
+            texts << list->model()->index(row, 0).data().toString();
+    return texts;
+}
+
+void addVisible(QStringList& screen, const QWidget& parent) {
+    static const QRegularExpression clock("\\d:\\d\\d");
+    for (const QObject* child : parent.children()) {
+        const auto* widget = qobject_cast<const QWidget*>(child);
+        if (!widget || !widget->isVisible() || widget->isWindow()) continue;
+        const QString kind = QString(widget->metaObject()->className()).section("::", -1);
+        // A message or an announcement answers a gesture, so it may come only once, or outlast a change of settings.
+        if (kind == "Announcer" || widget->objectName() == "message") continue;
+        for (const QString& text : textsOf(*widget))
+            if (!text.isEmpty() && !text.contains(clock))
+                screen << kind + (widget->isEnabled() ? ": " : ", disabled: ") + text;
+        addVisible(screen, *widget);
+    }
+}
+
+}  // namespace
+
+QString RepetitionChecks::settings() const {
+    Shell& shell = m_computer.shell();
+    const WindowState& state = shell.mode.state();
+    QString text;
+    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize;
+    for (const ActionSpec& spec : shell.actions.specs())
+        if (shell.actions.action(spec.id).isChecked()) text += ' ' + QString::fromStdString(spec.id);
+    // A message takes room from the picture.
+    for (const UserMessage& message : shell.messages.all()) text += message.text;
+    return text;
+}
+
+QStringList RepetitionChecks::screen() const {
+    QStringList screen{m_computer.window().windowTitle()};
+    addVisible(screen, m_computer.window());
+    for (const QWidget* window : QApplication::topLevelWidgets())
+        if (qobject_cast<const ClassWindow*>(window) && window->isVisible()) addVisible(screen, *window);
+    Actions& actions = m_computer.shell().actions;
+    for (const ActionSpec& spec : actions.specs()) {
+        const QAction& action = actions.action(spec.id);
+        screen << action.objectName() + (action.isEnabled() ? ": " : ", disabled: ") + action.text();
+    }
+    screen.sort();
+    return screen;
+}
+
+void RepetitionChecks::noteGesture(const Gesture& gesture) {
+    const bool isPlain = std::exchange(m_hasRested, false) && &m_computer.front() == &m_computer.window();
+    if (!isPlain) {
+        m_story = QString::number(++m_unknowns);
+    } else if (opensARun(gesture)) {
+        // The new run joins the document.
+        const Progress& progress = m_computer.progress();
+        m_story = Work::of(progress.branches, progress.branch).savedText() + QString::number(progress.branches.size());
+    }
+    if (isPlain && !changesOnlyASetting(gesture)) m_story += settings() + gesture.verb + gesture.target;
+}
+
+void RepetitionChecks::look(bool hasRested) {
+    m_hasRested = hasRested && m_computer.window().isVisible();
+    if (!m_hasRested) return;
+    const QStringList now = screen();
+    checkLanguage(now);
+    const auto [known, isNew] = m_screens.try_emplace(qHash(m_story + settings()), now);
+    if (isNew) return;
+    reportLine("again", {});
+    QStringList gone, added;
+    std::ranges::set_difference(known->second, now, std::back_inserter(gone));
+    std::ranges::set_difference(now, known->second, std::back_inserter(added));
+    expectEqual("The same gestures lead to another screen", added.join(" | "), gone.join(" | "));
+}
+
+// An English text on a Chinese screen may be a name or a command, so only the other way is checked.
+void RepetitionChecks::checkLanguage(const QStringList& screen) const {
+    static const QRegularExpression chinese("\\p{Han}{2}"), ownNames("简体中文|语言");
+    if (m_computer.shell().bench.appearance.language() != "en") return;
+    for (QString text : screen)
+        if (text.remove(ownNames).contains(chinese)) reportFault("A text has stayed in the other language", text);
+}
+
+}  // namespace zab::tests

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The same gestures lead to the same screen, whatever came before the run, and whichever settings were changed and
+// changed back. A part of the window that forgets to follow such a change breaks this rule.
+#pragma once
+
+#include "tests/simulated_user/gesture.h"
+
+#include <QObject>
+#include <QStringList>
+
+#include <map>
+
+namespace zab::tests {
+
+class Computer;
+
+class RepetitionChecks : public QObject {
+public:
+    explicit RepetitionChecks(const Computer& computer) : m_computer(computer) {}
+
+    void noteGesture(const Gesture& gesture);
+    void look(bool hasRested);
+
+private:
+    QString settings() const;
+    QStringList screen() const;
+    void checkLanguage(const QStringList& screen) const;
+
+    const Computer& m_computer;
+    /// These are the gestures since a run was opened, each with the settings under which it was made.
+    QString m_story;
+    bool m_hasRested = false;
+    int m_unknowns = 0;
+    std::map<std::size_t, QStringList> m_screens;  ///< The key is a hash of the story and the settings.
+};
+
+}  // namespace zab::tests
