@@ -49,6 +49,8 @@ void addVisible(QStringList& screen, const QWidget& parent) {
         const QString kind = QString(widget->metaObject()->className()).section("::", -1);
         // A message or an announcement answers a gesture, so it may come only once, or outlast a change of settings.
         if (kind == "Announcer" || widget->objectName() == "message") continue;
+        // Qt never translates the scroll buttons of a tab bar again.
+        if (kind == "QToolButton" && qobject_cast<const QTabBar*>(&parent)) continue;
         for (const QString& text : textsOf(*widget))
             if (!text.isEmpty() && !text.contains(clock))
                 screen << kind + (widget->isEnabled() ? ": " : ", disabled: ") + text;
@@ -114,6 +116,8 @@ void RepetitionChecks::look(bool hasRested) {
 void RepetitionChecks::checkLanguage(const QStringList& screen) const {
     static const QRegularExpression chinese("\\p{Han}{2}"), ownNames("简体中文|语言");
     if (m_computer.shell().bench.appearance.language() != "en") return;
+    // A question that ZabLab has made up is a part of the document, and keeps its language.
+    if (QString::fromUtf8(m_computer.journal()).contains(chinese)) return;
     for (QString text : screen)
         if (text.remove(ownNames).contains(chinese)) reportFault("A text has stayed in the other language", text);
 }
