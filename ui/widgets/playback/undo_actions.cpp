@@ -66,6 +66,7 @@ EditHistory::EditHistory(Shell& shell) : QObject(&shell), m_shell(shell) {
 }
 
 void EditHistory::note(Edit edit) {
+    edit.shownBefore = m_shell.progress().branch.id;
     m_done.push_back(std::move(edit));
     m_undone.clear();
     m_undoneActions = 0;
@@ -86,7 +87,11 @@ bool EditHistory::isInReach(const Edit& edit) const {
 void EditHistory::undo() {
     m_undone.push_back(std::move(m_done.back()));
     m_done.pop_back();
-    m_undone.back().undo();
+    const Edit& edit = m_undone.back();
+    edit.undo();
+    // The next Undo takes back an action of the shown branch, which must be the one in which the user has acted.
+    const BranchInfo* before = findBy(m_shell.progress().branches, edit.shownBefore, &BranchInfo::id);
+    if (before && before->id != edit.shown.id) m_shell.documents.show(BranchInfo(*before));
     m_shell.refresh();
 }
 

@@ -21,6 +21,7 @@ public:
         BranchInfo shown;  ///< This branch is shown after the edit.
         /// Such an edit can be undone from every example of the lecture. Any other needs its own branch.
         bool isOfLecture = false;
+        int shownBefore = BranchInfo::kNone;  ///< note() fills this in.
     };
 
     explicit EditHistory(Shell& shell);

@@ -25,18 +25,20 @@ bool haveSamePast(const Trace& one, const Trace& other) {
 
 /// Whatever is not listed here belongs to a run.
 StageOptions optionsForNextRun(const StageOptions& old) {
-    return {.hidePings = old.hidePings,
-            .powerButtons = old.powerButtons,
-            .isQuiet = old.isQuiet,
-            .stepByVote = old.stepByVote,
-            .lostWidth = old.lostWidth,
-            .moved = old.moved,
-            .opened = old.opened,
-            .cleared = old.cleared,
-            .treeServer = old.treeServer,
-            .treePan = old.treePan,
-            .treeZoom = old.treeZoom,
-            .toggled = old.toggled};
+    StageOptions kept;
+    kept.hidePings = old.hidePings;
+    kept.powerButtons = old.powerButtons;
+    kept.isQuiet = old.isQuiet;
+    kept.stepByVote = old.stepByVote;
+    kept.lostWidth = old.lostWidth;
+    kept.moved = old.moved;
+    kept.opened = old.opened;
+    kept.cleared = old.cleared;
+    kept.treeServer = old.treeServer;
+    kept.treePan = old.treePan;
+    kept.treeZoom = old.treeZoom;
+    kept.toggled = old.toggled;
+    return kept;
 }
 
 }  // namespace
