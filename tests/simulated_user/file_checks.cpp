@@ -28,6 +28,7 @@ void FileChecks::watchNewWindow() {
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasNewFileState = false; });
     connect(&shell.documents, &Documents::opened, this, [this, &shell] {
         m_mustGoOn = false;
+        m_hasGoneOnMeanwhile = qobject_cast<QMessageBox*>(QApplication::activeModalWidget()) != nullptr;
         if (!std::exchange(m_hasNewFileState, false)) return;
         m_done.hasReplaced = true;
         m_own = {shell.documents.path(), dateOf(shell.documents.path())};
@@ -64,7 +65,8 @@ void FileChecks::watchDialog(QDialog& dialog) {
         const QAbstractButton* discard = box->button(QMessageBox::Discard);
         const bool isOfDocument = discard && discard->text() == DocumentActions::tr("Do&n't save");
         connect(box, &QDialog::finished, this, [this, isOfDocument](int answer) {
-            m_mustGoOn = answer != QMessageBox::Cancel && (m_mustGoOn || isOfDocument);
+            const bool isDue = !std::exchange(m_hasGoneOnMeanwhile, false) && (m_mustGoOn || isOfDocument);
+            m_mustGoOn = answer != QMessageBox::Cancel && isDue;
         });
     }
 }

@@ -50,6 +50,8 @@ private:
     std::optional<OwnFile> m_ofKilled;
     std::map<QString, QDateTime> m_dates;
     bool m_mustGoOn = false, m_hasRecovered = false, m_hasNewFileState = false;
+    /// A user who clicks twice is asked twice, and the first answer may take effect below the second question.
+    bool m_hasGoneOnMeanwhile = false;
 };
 
 }  // namespace zab::tests

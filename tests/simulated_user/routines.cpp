@@ -9,6 +9,7 @@
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/stage/stage_view.h"
 
+#include <QAbstractButton>
 #include <QFile>
 
 namespace zab::tests {
@@ -77,8 +78,9 @@ void Habits::planUndoRoutine() {
     for (int round = 0; round < 3; ++round) {
         mix(1 + below(2), {edit, edit, edit, anyEdit()});
         mix(below(2), {leave});
-        mix(1 + below(2), {undo});
-        mix(below(2), {redo, undo});
+        const int count = 1 + below(3);
+        mix(count, {undo});
+        mix(below(2) * count, {redo});
     }
 }
 
@@ -132,16 +134,26 @@ void Habits::planChallengeRoutine() {
 
 // RepetitionChecks compares the two visits.
 void Habits::planSecondVisit() {
-    QStringList visit{below(4) == 0 ? "menu sandbox.open." : "paste " + anyLink() + '.'};
-    for (int i = 2 + below(3); i > 0; --i) visit << anyOf({"key PgDown.", "key PgDown.", "key Right.", "key Space."});
+    const QString challenge = "paste #challenge=" + QString::number(1 + below(17)) + '.';
+    const QString opening = anyOf({"menu sandbox.open.", challenge, challenge, "paste " + anyLink() + '.'});
+    const auto visit = std::make_shared<QStringList>(opening);
+    const Step goOn = [this, visit](const Computer& computer) {
+        QStringList choices{"key PgDown.", "key Right."};
+        // The buttons below the picture belong to the run.
+        for (const Control& control : controlsIn(computer.window()))
+            if (qobject_cast<QAbstractButton*>(control.widget) && !control.name.startsWith("run.") &&
+                computer.stage().mapFromGlobal(control.widget->mapToGlobal(QPoint())).y() > 0)
+                choices << "click " + control.name + '.';
+        *visit << anyOf(choices);
+        plan({visit->last()});
+    };
     const Step anew = stepOf({"menu file.new."});
     plan({"launch."});
-    m_steps.insert(m_steps.end(), {anew, stepOf(visit)});
-    mix(2 + below(4), {anyEdit(), stepOfAny({"key 1.", "key 2.", "key PgDown.", "key Home.", "key Ctrl+Z."}),
-                       stepOf({"paste " + anyLink() + '.', "key PgDown."}),
-                       [this](const Computer& computer) { planOnPicture(computer); },
-                       [this](const Computer& computer) { planControl(computer.window()); }});
-    m_steps.insert(m_steps.end(), {stepOf({"wait."}), anew, stepOf(visit)});
+    m_steps.insert(m_steps.end(), {anew, stepOf({opening}), goOn, goOn, goOn});
+    mix(2 + below(3), {anyEdit(), stepOfAny({"key 1.", "key 2.", "key PgDown.", "key Home.", "key Ctrl+Z.", "key H."}),
+                       stepOf({"paste " + anyLink() + '.', "key PgDown."}), stepOfAny({"menu practice.", "menu path."}),
+                       [this](const Computer& computer) { planOnPicture(computer); }});
+    m_steps.insert(m_steps.end(), {stepOf({"wait."}), anew, [this, visit](const Computer&) { plan(*visit); }});
 }
 
 void Habits::planThereAndBack(const Computer& computer) {
@@ -163,7 +175,7 @@ void Habits::planThereAndBack(const Computer& computer) {
 }
 
 void Habits::planRoutine() {
-    const int share = below(15);
+    const int share = below(18);
     if (share < 5) planUndoRoutine();
     else if (share < 9) planFileRoutine();
     else if (share < 12) planStudyRoutine();

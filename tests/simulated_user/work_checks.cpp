@@ -279,6 +279,8 @@ void WorkChecks::checkRedo(const State& now) {
         expectEqual("Redo does not return to the point before Undo", now.point, change.after.point);
     if (change.isEdit) m_undoable.push_back({*m_last, now, true});
     else m_undoable.clear();
+    if (!m_redoable.empty() && !m_computer.shell().actions.action("redo").isEnabled())
+        reportFault("Redo is disabled before all is redone");
 }
 
 // --- Files ----------------------------------------------------------------------------------------------------------
