@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(ZabLab VERSION 1.4.0 DESCRIPTION "A ZooKeeper ensemble in slow motion" LANGUAGES CXX)
 
 option(ZAB_WERROR "Warnings are errors" OFF)
@@ -11,9 +11,19 @@ set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. ad
 
 # --- compiler ---------------------------------------------------------------------------------------------------------
 
-set(CMAKE_CXX_STANDARD 20)
+# A cross-build takes the compiler that its libraries need, which may be older.
+set(oldestGNU 16)
+set(oldestClang 22)
+set(oldest "${oldest${CMAKE_CXX_COMPILER_ID}}")
+if(NOT CMAKE_CROSSCOMPILING AND oldest AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS oldest)
+    message(FATAL_ERROR "ZabLab needs GCC ${oldestGNU} or Clang ${oldestClang}, or later, but ${CMAKE_CXX_COMPILER} is "
+        "version ${CMAKE_CXX_COMPILER_VERSION}. Set CXX to a newer compiler.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are no modules, and the scan would preprocess every source once more.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # An exported copy of one of Qt's inline templates would replace that of a library which was built with another Qt.
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
@@ -42,8 +52,8 @@ else()
     add_compile_options(-Wall -Wextra $<$<BOOL:${ZAB_WERROR}>:-Werror>)
     add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")  # an internal error names its file from the root
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-        # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
-        add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
+        # These are false alarms about std::variant and std::string. The sanitizers look for the real ones.
+        add_compile_options(-Wno-maybe-uninitialized $<$<BOOL:${MINGW}>:-Wno-restrict>)
         # It would look for its own garbage from 128 MB on, which is a tenth of its time.
         add_compile_options(--param=ggc-min-heapsize=524288 --param=ggc-min-expand=30)
         # In unity a source is an include, and GCC takes its own types for those of a header.
@@ -295,6 +305,10 @@ elseif(NOT ZAB_PURE_ENGINE)
     zab_group(zab control COLD app/testing/control/*)  # its library includes the system's headers
     zab_group(zab run COOL app/cli/zab_run app/bench/*)  # these loop over every step
     zab_group(zab zab COLD app/cli/* app/testing/*)
+    # The packages must run on computers that have only an older C++ runtime.
+    foreach(program IN ITEMS zablab zab)
+        target_link_options(${program} PRIVATE $<$<AND:$<PLATFORM_ID:Linux>,$<CONFIG:Release>>:-static-libstdc++>)
+    endforeach()
     # Nothing builds this. It tells the linter how to compile app/web.
     add_library(zablab_web OBJECT EXCLUDE_FROM_ALL)
     target_link_libraries(zablab_web PRIVATE zab_ui)

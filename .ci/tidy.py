@@ -21,7 +21,7 @@ from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "zablab", "lint")
-CLANG_TIDY = "clang-tidy-19"
+CLANG_TIDY = "clang-tidy-22"
 SOURCE_LINE = re.compile(r'(?:// edited: )?#include "(.*\.cpp)"')
 
 
@@ -83,7 +83,7 @@ def digest_of(file: str) -> str:
 
 def find_includes(unit: Unit, options: list[str]) -> Unit:
     extra = [option.removeprefix("--extra-arg=") for option in options if option.startswith("--extra-arg=")]
-    command = ["clang++", "-M", "-w", *unit.options, *extra, "-x", "c++", "-"]
+    command = ["clang++-22", "-M", "-w", *unit.options, *extra, "-x", "c++", "-"]
     done = subprocess.run(command, input=unit.text, capture_output=True, text=True, cwd="/", check=False)
     if done.returncode == 0:
         unit.files = shlex.split(done.stdout.replace("\\\n", " "))[1:]

@@ -25,15 +25,14 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
     container: ${{ matrix.container }}
-    timeout-minutes: 120
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
         include:
           - { name: debian-12, container: "debian:12", test: .ci/run }  # Warnings are errors, and the lint runs.
           - { name: debian-13, container: "debian:13", test: .ci/run }
-          - { name: ubuntu-24.04-clang, container: "", test: env -u CI ./lab test all }  # Clang, as a user gets it.
-          - { name: ubuntu-24.04-gcc, container: "", test: env -u CI CXX=g++ ./lab test all }
+          - { name: ubuntu-24.04, container: "", test: env -u CI ./lab test all }
     env:
       CCACHE_DIR: ${{ github.workspace }}/.cache/ccache
       CCACHE_MAXSIZE: 1G
@@ -47,7 +46,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v3  # for actionlint
+      - uses: mamba-org/setup-micromamba@v3
+      - name: Get GCC, CMake and Node.js
+        run: .ci/toolchain >>"$GITHUB_PATH"
       - uses: actions/cache@v5
         with:
           path: |
@@ -82,11 +83,14 @@ jobs:
       - name: Install Git
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends git ca-certificates zstd
+          apt-get install -q -y --no-install-recommends git ca-certificates zstd bzip2
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+      - name: Get GCC, CMake and Node.js
+        run: .ci/toolchain >>"$GITHUB_PATH"
       - name: Restore Qt and the other libraries
         id: libraries
         uses: actions/cache/restore@v5

@@ -23,6 +23,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v3
+      - name: Get GCC, CMake and Node.js
+        run: .ci/toolchain >>"$GITHUB_PATH"
       - name: Keep Emscripten and Qt
         uses: actions/cache@v5
         with:

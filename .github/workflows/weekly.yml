@@ -32,6 +32,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v3
+      - name: Get GCC, CMake and Node.js
+        run: .ci/toolchain >>"$GITHUB_PATH"
       - run: .ci/weekly ${{ matrix.check }}
 
   # Debian builds its QCustomPlot with an older Qt than it ships, which .ci/newest cannot show.
@@ -45,11 +47,14 @@ jobs:
       - name: Install Git
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends git ca-certificates
+          apt-get install -q -y --no-install-recommends git ca-certificates bzip2
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+      - name: Get GCC, CMake and Node.js
+        run: .ci/toolchain >>"$GITHUB_PATH"
       - run: ./lab run
       - run: ./lab test all
 

@@ -369,10 +369,11 @@ class Build(unittest.TestCase):
         clone.builds_by("kill $PPID")
         self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
 
-    def test_a_folder_from_before_the_batches_is_configured_again(self):
+    def test_a_folder_of_an_older_cmake_is_configured_again(self):
         clone = Clone(self, FEDORA)
         clone.lab("test")
-        (clone.top / "build/edited-sources").unlink()
+        with (clone.top / "build/CMakeCache.txt").open("a") as cache:
+            cache.write("CMAKE_CACHE_MAJOR_VERSION:INTERNAL=3\n")
         clone.lab("test")
         self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release"])
 

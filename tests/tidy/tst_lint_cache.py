@@ -66,7 +66,7 @@ class Lint(unittest.TestCase):
         self.assertEqual(self.lint("b.cpp"), (1, "lint: the build does not know b.cpp\n"))
 
 
-if not (shutil.which("clang++") and shutil.which("clang-tidy-19")):
-    print("SKIP   : Lint needs the packages clang and clang-tidy-19")
+if not (shutil.which("clang++-22") and shutil.which("clang-tidy-22")):
+    print("SKIP   : Lint needs the packages clang-22 and clang-tidy-22")
     sys.exit(SKIPPED)
 unittest.main(verbosity=2)

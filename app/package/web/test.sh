@@ -7,10 +7,9 @@ set -euo pipefail
 . "$(dirname -- "${BASH_SOURCE[0]}")/build.sh"
 
 buildSite
-export PATH=$PATH:$cache/tools/bin # Emscripten brings Node.js
 export ZAB_SITE=$site ZAB_BUILD=$top/build
 cd "$top/tests/web"
-[ node_modules -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund
+[ node_modules -nt package-lock.json ] || npm ci --engine-strict --ignore-scripts --no-audit --no-fund
 [ "${1:-}" != budgets ] || exec node budgets.js
 (cd "$top" && tests/web/node_modules/.bin/eslint --config tests/web/eslint.config.js app/web tests/web)
 node --test --test-concurrency=1 --test-reporter=spec ${1:+--test-name-pattern="$1"} ./*.test.js

@@ -60,7 +60,7 @@ bool listsServersSideBySide(const std::vector<QStringList>& lines) {
 std::vector<QStringList> transposed(const std::vector<QStringList>& lines) {
     std::vector<QStringList> columns(static_cast<std::size_t>(lines.front().size()));
     for (const QStringList& cells : lines)
-        for (qsizetype i = 0; QStringList & column : columns) column << cells.value(i++);
+        for (qsizetype i = 0; QStringList& column : columns) column << cells.value(i++);
     return columns;
 }
 

@@ -306,7 +306,7 @@ void HomePage::showLessons() {
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());
     m_studies->setChecked(study.isChecked());
-    for (int topic = 0; HomeCard * card : m_topics) {
+    for (int topic = 0; HomeCard* card : m_topics) {
         std::vector<Skill> skills = hasPracticed() ? allSkills() : std::vector<Skill>();
         std::erase_if(skills, [topic](Skill one) { return topicOf(one) != topic; });
         const QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });

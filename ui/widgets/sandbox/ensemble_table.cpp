@@ -104,7 +104,7 @@ void EnsembleTable::addRow(ServerId server) {
         m_plan.setState(server, static_cast<Situation::State>(index));
         emit edited();
     });
-    for (int column = 0; QWidget * part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
+    for (int column = 0; QWidget* part : std::initializer_list<QWidget*>{row.name, row.last, row.applied, row.state})
         m_grid->addWidget(part, server.value, column++);
     m_rows.push_back(row);
 }
