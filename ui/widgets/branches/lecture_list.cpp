@@ -43,7 +43,6 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
     row->addWidget(m_edit, 0, Qt::AlignTop);
 
     m_list->viewport()->installEventFilter(this);
-    connect(m_list, &QListWidget::itemPressed, this, &LectureList::goToRow);
     connect(m_list, &QListWidget::itemActivated, this, &LectureList::goToRow);
     connect(m_list, &QListWidget::itemSelectionChanged, &shell.actions, &Actions::refresh);
     connect(m_list, &QWidget::customContextMenuRequested, this,
@@ -62,13 +61,15 @@ void LectureList::goToRow(const QListWidgetItem* item) {
     m_shell.part<QuestionWalk>().goTo(runOf(chosen), chosen.question.step());
 }
 
-// A heading stands for the first question of its example.
+// A heading stands for the first question of its example. A right click leaves the wall alone, because the highlight
+// would follow it while the menu is open.
 bool LectureList::eventFilter(QObject* /*watched*/, QEvent* event) {
     if (event->type() != QEvent::MouseButtonPress) return false;
-    const QListWidgetItem* item = m_list->itemAt(static_cast<QMouseEvent*>(event)->position().toPoint());
-    if (!item || item->data(Qt::UserRole).isValid()) return false;
-    m_list->setCurrentRow(m_list->row(item) + 1);
-    goToRow(m_list->currentItem());
+    const auto& press = static_cast<const QMouseEvent&>(*event);
+    const QListWidgetItem* item = m_list->itemAt(press.position().toPoint());
+    if (!item) return false;
+    m_list->setCurrentRow(m_list->row(item) + (item->data(Qt::UserRole).isValid() ? 0 : 1));
+    if (press.button() == Qt::LeftButton) goToRow(m_list->currentItem());
     return true;
 }
 
@@ -110,7 +111,7 @@ void LectureList::follow() {
         m_shell.actions.refresh();
     }
     // The highlight follows the wall when that changes, and otherwise stays where the user has put it.
-    if (m_shell.bench.feed.waits()) return;
+    if (m_shell.bench.feed.waits() || m_edit->menu()->isVisible()) return;
     const Row* row = reached();
     const std::optional<Row> now = row ? std::optional(*row) : std::nullopt;
     if (std::exchange(m_reached, now) == now) return;

@@ -126,6 +126,7 @@ void FaultActions::addPartition() {
         promptForSides();
     });
     connect(&stage, &StageView::sidesPicked, this, &FaultActions::promptForSides);
+    connect(&m_shell.bench.appearance, &Appearance::languageChanged, this, &FaultActions::promptForSides);
     // The prompt must not hide the caption of whatever the user does instead.
     connect(&m_shell.bench.client, &LabClient::asked, &stage, [&stage] { stage.setPartitionMode(false); });
     actions.add({.id = "fault.sides",

@@ -9,8 +9,10 @@ namespace zab {
 
 void StepMotion::start(Still from, Movement movement) {
     constexpr qint64 kTooQuickMs = 120;
-    const bool isTooQuick =
-        m_clock.isValid() && m_clock.elapsed() < kTooQuickMs && !from.view().playing && !movement.isOfPlay;
+    // A change of the view that comes just before a step must not cost that step its motion.
+    const bool followsOnlyView = !std::exchange(m_wasStep, movement.isStep) && movement.isStep;
+    const bool isTooQuick = m_clock.isValid() && m_clock.elapsed() < kTooQuickMs && !from.view().playing &&
+                            !movement.isOfPlay && !followsOnlyView;
     stop();
     m_clock.start();
     if (isTooQuick) return;

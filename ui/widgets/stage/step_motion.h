@@ -34,6 +34,7 @@ private:
     std::optional<Still> m_from;
     Movement m_movement;
     bool m_changesView = false, m_hasNewEnd = false;
+    bool m_wasStep = false;          ///< It tells of the last start, and outlasts that motion.
     std::optional<Motion> m_motion;  ///< It is planned for the first frame, because only then is the view known.
     AnimationTimer m_clock, m_flowClock;
     StageScene m_flowing;

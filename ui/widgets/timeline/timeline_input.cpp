@@ -222,6 +222,7 @@ bool TimelineView::event(QEvent* event) {
         case QEvent::ShortcutOverride:
             event->setAccepted(actionFor(*static_cast<QKeyEvent*>(event)) != nullptr);
             return true;
+        case QEvent::Show: catchUp(); return QWidget::event(event);
         case QEvent::ToolTip: showTip(static_cast<QHelpEvent*>(event)->pos()); return true;
         case QEvent::NativeGesture:  // a touchpad
             if (const auto* pinch = static_cast<QNativeGestureEvent*>(event);
