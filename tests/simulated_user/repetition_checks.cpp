@@ -64,7 +64,9 @@ QString RepetitionChecks::settings() const {
     Shell& shell = m_computer.shell();
     const WindowState& state = shell.mode.state();
     QString text;
-    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize;
+    // A drawer keeps the scale that the picture had when it was opened.
+    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize
+                  << m_computer.stage().options().lostWidth << m_computer.stage().size();
     for (const ActionSpec& spec : shell.actions.specs())
         if (shell.actions.action(spec.id).isChecked()) text += ' ' + QString::fromStdString(spec.id);
     // A message takes room from the picture.
@@ -80,7 +82,8 @@ QStringList RepetitionChecks::screen() const {
     Actions& actions = m_computer.shell().actions;
     for (const ActionSpec& spec : actions.specs()) {
         const QAction& action = actions.action(spec.id);
-        screen << action.objectName() + (action.isEnabled() ? ": " : ", disabled: ") + action.text();
+        // A lesson's entry gets a check mark from the first visit.
+        if (action.isEnabled() && !spec.id.starts_with("lesson.")) screen << action.objectName() + ": " + action.text();
     }
     screen.sort();
     return screen;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/simulated_user/screen_checks.h"
 
+#include "engine/core/base/phrases.h"
 #include "tests/simulated_user/clock.h"
 #include "tests/simulated_user/computer.h"
 #include "tests/simulated_user/replay_check.h"
@@ -15,6 +16,7 @@
 #include "ui/words/narration/step_caption.h"
 
 #include <QAbstractButton>
+#include <QFile>
 #include <QLabel>
 #include <QRegularExpression>
 
@@ -39,7 +41,9 @@ void ScreenChecks::watchNewWindow() {
     connect(&feed, &TraceFeed::noticed, this, [](const Notice& notice) {
         if (notice.kind == Notice::Kind::BrokenPromise)
             giveUp("A check has failed in the engine", english(notice.text).c_str());
-        if (notice.kind == Notice::Kind::BrokenLesson) reportFault("A lesson is broken", english(notice.text).c_str());
+        // Esc may stop the search for a lesson's answers.
+        if (notice.kind == Notice::Kind::BrokenLesson && notice.text != Phrase(say::answersNotSought))
+            reportFault("A lesson is broken", english(notice.text).c_str());
     });
     connect(&m_computer.stage(), &StageView::frameChanged, this, [this] { m_hasNewFrame = true; });
     connect(&shell.documents, &Documents::viewWanted, this, [this] { m_maySelect = true; });

@@ -29,7 +29,7 @@ void addBranch(Work& work, const BranchInfo& branch) {
     for (const StoredQuestion& question : storedQuestionsOf(branch)) work.texts.insert(typed(question.text));
     for (const Bookmark& mark : branch.bookmarks) {
         work.texts.insert(typed(textsOf(mark).note.value_or("")));
-        own << QStringLiteral("bookmark %1 %2").arg(mark.at.step).arg(typed(mark.note));
+        own << QStringLiteral("bookmark %1 %2").arg(mark.at.step).arg(QString::fromStdString(mark.note));
         work.marks.insert(own.last());
     }
     for (const ResultChoice& choice : branch.choices) {

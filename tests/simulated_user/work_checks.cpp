@@ -72,8 +72,13 @@ WorkChecks::State WorkChecks::state(bool hasRested) const {
         ++now.actionCount;
     }
     if (!progress.playing) now.point = pointOfRun(*m_computer.feed().view(), m_computer.feed().trace());
-    ViewState view = m_computer.shell().viewState();
-    now.places = QString::fromStdString(formatView({.moved = view.moved}));
+    // A file leaves the reader's Show everything alone, and has no places for servers that its run lacks.
+    ViewState view = parseView(formatView(m_computer.shell().viewState()),
+                               static_cast<int>(m_computer.feed().view()->servers.size()));
+    view.showsEverything = false;
+    ViewState places;
+    places.moved = view.moved;
+    now.places = QString::fromStdString(formatView(places));
     if (hasRested && !m_computer.shell().showsReal()) now.sight = QString::fromStdString(formatView(view));
     return now;
 }
@@ -171,6 +176,8 @@ void WorkChecks::checkLecture(const State& now) const {
         // A lecturer who acts after the last action goes on preparing.
         const std::int64_t firstNew =
             after.id == before.id || after.deeds.empty() ? lastActionOf(after) + 1 : after.deeds.front().step;
+        // Undo is the way to replace an answer, and it may have kept the old one in a branch.
+        if (before.parent == after.id) continue;
         if (firstNew <= lastActionOf(before)) reportFault("A prepared answer has been replaced", change);
     }
 }

@@ -5,6 +5,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/trace/trace.h"
 #include "ui/drawing/scene/shapes.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/ways.h"

@@ -20,7 +20,9 @@ class TestSafetyNet : public WindowFixture {
 
     /// A client's card then takes an entry of a log for its last callback.
     std::map<int, ClientStory> falseStories() const {
-        return {{1, {.callback = trace().newest({{EventKind::LogAppended}, ServerId{1}, trace().size()})->id}}};
+        ClientStory story;
+        story.callback = trace().newest({{EventKind::LogAppended}, ServerId{1}, trace().size()})->id;
+        return {{1, story}};
     }
     void spoilPicture() { stage().set(&StageOptions::stories, falseStories()); }
     void expectNextClaim() {
