@@ -28,6 +28,7 @@ struct BadgeInput : Reach {
     BadgeInput(const Lab& lab, const ClusterView& view);
     bool is(Given given) const;
 
+    // NOLINTNEXTLINE(bugprone-derived-method-shadowing-base-method): A badge says only what the view shows.
     const ServerView& server(ServerId s) const { return view.servers[static_cast<std::size_t>(s.value - 1)]; }
     template <class Is>
     ServerSet those(ServerSet among, Is isOne) const {

@@ -15,6 +15,7 @@ std::size_t comparisonSideOf(const TraceFeed& feed) {
 }
 
 const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side) {
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): A feed lives as long as its window.
     return side == comparisonSideOf(shown) ? shown : shown.beside();
 }
 
