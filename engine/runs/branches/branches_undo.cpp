@@ -300,7 +300,7 @@ std::optional<TakenAction> Branches::redoable() const {
 void Branches::redo() {
     if (!redoable()) return;
     Branch branch = std::move(m_undone.back().branch);
-    const std::optional<BranchInfo> pinned = std::move(m_undone.back().pinned);
+    std::optional<BranchInfo> pinned = std::move(m_undone.back().pinned);
     m_undone.pop_back();
     BranchInfo& info = branch.info;
     const int id = info.id, beside = id == m_shownId ? m_besideId : std::min(m_besideId, m_shownId);
@@ -326,7 +326,11 @@ void Branches::redo() {
     m_all[id] = std::move(branch);
     setShown(id);
     for (Bookmark& mark : marks) setBookmark(std::move(mark));
-    if (pinned && m_all.contains(pinned->id) && m_all.at(pinned->id).info == *pinned) prune(pinned->id);
+    if (pinned && m_all.contains(pinned->id)) {
+        const BranchInfo& kept = m_all.at(pinned->id).info;
+        pinned->leftAt = kept.leftAt, pinned->leftTime = kept.leftTime;  // A further Undo has moved these.
+        if (kept == *pinned) prune(pinned->id);
+    }
     if (beside != BranchInfo::kNone) compare(beside);
 }
 

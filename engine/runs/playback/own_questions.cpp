@@ -168,8 +168,11 @@ bool isWhatIf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
     const auto isInherited = [&branch](const StoredQuestion& question) {
         return branch.deeds.empty() || question.at.step <= branch.deeds.front().step;
     };
-    return parent != all.end() && hasPreparedAnswer(*parent) &&
-           std::ranges::all_of(storedQuestionsOf(branch), isInherited);
+    if (parent == all.end()) return false;
+    const std::vector<StoredQuestion> questions = storedQuestionsOf(branch);
+    // A branch in which the user has done nothing, such as that of a made-up question, answers nothing.
+    if (branch.deeds.empty() && questions.size() <= storedQuestionsOf(*parent).size()) return true;
+    return hasPreparedAnswer(*parent) && std::ranges::all_of(questions, isInherited);
 }
 
 }  // namespace
@@ -210,9 +213,9 @@ const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<Bran
     for (const BranchInfo& other : all) {
         if (!hasOwnQuestions(other) || ensembleOf(other, all).id != ensemble || isWhatIf(other, all)) continue;
         const std::pair worth(storedQuestionsOf(other).size(), hasPreparedAnswer(other));
-        if (worth > mostWorth) best = &other, mostWorth = worth;
+        if (worth > mostWorth) best = other.id == branch.id ? &branch : &other, mostWorth = worth;
     }
-    return best->id == branch.id ? branch : *best;
+    return *best;
 }
 
 std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
