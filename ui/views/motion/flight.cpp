@@ -51,7 +51,12 @@ QPolygonF partOfRoute(const ShapeGroup& traveler, const FlightEnd& from, const F
     const bool startsOnIt = from.kind == FlightEnd::Kind::Place, endsOnIt = to.kind == FlightEnd::Kind::Place;
     const QPolygonF route = traveler.route.isEmpty() ? QPolygonF{bodyOf(traveler).center()} : traveler.route;
     const double first = startsOnIt ? distanceAlong(route, bodyOf(*from.thing).center()) : 0;
-    const double last = endsOnIt ? distanceAlong(route, bodyOf(*to.thing).center()) : lengthOf(route);
+    double last = lengthOf(route);
+    if (endsOnIt || to.kind == FlightEnd::Kind::Same) {
+        // A route may lead a little past the thing that the traveler turns into, and it must not have to come back.
+        const double beside = distanceAlong(route, bodyOf(*to.thing).center());
+        if (endsOnIt || last - beside < 2 * traveler.bounds.height()) last = beside;
+    }
     QPolygonF part = partOfWay(route, first, std::max(first, last));
     if (part.size() == 1) part << part.first();
     if (startsOnIt) part.first() = bodyOf(*from.thing).center();
@@ -162,6 +167,11 @@ Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEn
     for (double* part : {&m_parts.exit, &m_parts.approach})
         if (*part < scene.em()) m_parts.onRoute += std::exchange(*part, 0);
     m_looks = looksToward(from, start, own, scene.em());
+    // A cell that stays in its place would grow at once, before the one ahead has made room.
+    if (m_length < 1 && traveler.queue != 0 && from.kind == FlightEnd::Kind::Place) {
+        m_looks = {m_looks.front(), m_looks.front()};
+        return;
+    }
     std::vector<Look> last = looksToward(to, end, own, scene.em());
     // On a short way, the two changes share what there is of it.
     const double needed = m_looks.back().distance + last.back().distance;

@@ -98,7 +98,10 @@ std::shared_ptr<const ClusterView> StageView::view() const { return d->view; }
 void StageView::setKinds(std::vector<ViewKind> kinds) {
     if (d->kinds == kinds) return;
     d->kinds = std::move(kinds);
+    // Those who wait for a step that this motion replaces must still hear caughtUp(), which the next frame emits.
+    const bool wasBehind = d->stills.isBehind;
     d->startMotion({});
+    d->stills.isBehind = d->stills.isBehind || wasBehind;
     d->stills.motion.changeView();
     d->changed();
 }
