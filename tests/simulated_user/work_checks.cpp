@@ -227,11 +227,8 @@ void WorkChecks::noteChange(const State& now) {
     const bool hasEdited = !hasActed && (now.work.editedText() != before.work.editedText() || m_done.hasDragged);
     const bool isUndoableEdit =
         m_done.hasDragged || std::ranges::any_of(kListEdits, hasDone) || std::ranges::any_of(kTextEdits, hasDone);
-    // An edit of the lecture can be undone from each of its examples.
     const bool keepsEdits = m_computer.shell().isSandbox() && !did("bookmark.note") && !m_done.hasDragged;
-    const auto isOutOfReach = [&](const Change& one) {
-        return !one.isEdit || !keepsEdits || one.after.branch == BranchInfo::kNone;
-    };
+    const auto isOutOfReach = [&](const Change& one) { return !one.isOfLecture || !keepsEdits; };
     const bool isQuiet =
         !hasActed && !hasEdited && now.places == before.places && (!isSameRun || now.actions == before.actions);
     if (isQuiet && (isSameRun || (std::ranges::none_of(m_undoable, isOutOfReach) && m_redoable.empty()))) return;
@@ -241,10 +238,9 @@ void WorkChecks::noteChange(const State& now) {
     const bool isUndoable = isSingle() && (isPlainAction || (hasEdited && isUndoableEdit));
     if (!isUndoable || (hasActed && !m_undoable.empty() && m_undoable.back().isEdit)) m_undoable.clear();
     if (!isUndoable) return;
-    m_undoable.push_back({before, now, hasEdited});
+    m_undoable.push_back({before, now, hasEdited, hasEdited && keepsEdits});
     if (m_computer.shell().part<EditHistory>().canRedo() || (hasActed && m_computer.progress().redoable))
         reportFault("Redo is still offered after a change");
-    if (hasEdited && !keepsEdits) m_undoable.back().after.branch = BranchInfo::kNone;
     if (!m_computer.shell().actions.action("undo").isEnabled() && !m_computer.shell().mode.layout().home)
         reportFault("Undo is disabled after a change");
 }
@@ -258,6 +254,7 @@ void WorkChecks::checkUndo(const State& now) {
     }
     if (!m_done.undoesEdit && now.actionCount < before.actionCount && now.point == before.point && !m_done.hasMessage)
         reportFault("Undo has removed an action out of sight, and does not say so", before.actions);
+    const bool isOfLecture = !m_undoable.empty() && m_undoable.back().isOfLecture;
     if (!m_undoable.empty()) {
         const Change change = m_undoable.back();
         m_undoable.pop_back();
@@ -268,7 +265,7 @@ void WorkChecks::checkUndo(const State& now) {
             before.step >= change.after.step)
             expectEqual("Undo does not return to the point before the action", now.point, change.before.point);
     }
-    m_redoable.push_back({now, before, m_done.undoesEdit});
+    m_redoable.push_back({now, before, m_done.undoesEdit, isOfLecture});
     if (!m_computer.shell().actions.action("redo").isEnabled()) reportFault("Redo is disabled after Undo");
 }
 
@@ -284,7 +281,7 @@ void WorkChecks::checkRedo(const State& now) {
     if (!change.isEdit) expectEqual("Redo does not restore the actions", now.actions, change.after.actions);
     if (!change.isEdit && !change.after.point.isEmpty())
         expectEqual("Redo does not return to the point before Undo", now.point, change.after.point);
-    if (change.isEdit) m_undoable.push_back({*m_last, now, true});
+    if (change.isEdit) m_undoable.push_back({*m_last, now, true, change.isOfLecture});
     else m_undoable.clear();
     if (!m_redoable.empty() && !m_computer.shell().actions.action("redo").isEnabled())
         reportFault("Redo is disabled before all is redone");

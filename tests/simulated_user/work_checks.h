@@ -46,6 +46,7 @@ private:
     struct Change {
         State before, after;
         bool isEdit = false;
+        bool isOfLecture = false;  ///< Such an edit can be undone from each of the lecture's examples.
     };
 
     State state(bool hasRested) const;
