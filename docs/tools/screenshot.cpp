@@ -230,7 +230,7 @@ void makeFilm(const QStringList& words) {
 }  // namespace
 }  // namespace zab
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) try {
     const QTemporaryDir settings;  // so that no image shows anybody's progress or recent files
     for (const char* name : {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_RUNTIME_DIR"})
         qputenv(name, settings.path().toLocal8Bit());
@@ -254,4 +254,6 @@ int main(int argc, char** argv) {
     else if (!photographer.picture().convertToFormat(QImage::Format_RGB32).save(words[1], nullptr, 0))
         zab::giveUp(QStringLiteral("'%1' cannot be written.").arg(words[1]));
     return 0;
+} catch (const std::exception& error) {
+    zab::giveUp(QString::fromUtf8(error.what()));
 }

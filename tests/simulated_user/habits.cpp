@@ -156,8 +156,10 @@ void Habits::planInMainWindow(const Computer& computer) {
     const auto weightOf = [this](const Intention& one) { return one.weights.at(static_cast<std::size_t>(m_role)); };
     int sum = 0;
     for (const Intention& one : intentions) sum += weightOf(one);
-    for (int left = below(sum); const Intention& one : intentions)
-        if ((left -= weightOf(one)) < 0) return one.plan();
+    for (int left = below(sum); const Intention& one : intentions) {
+        left -= weightOf(one);
+        if (left < 0) return one.plan();
+    }
 }
 
 void Habits::planInMenu(const QMenu& menu) {
@@ -172,11 +174,10 @@ void Habits::planInDialog(QWidget& dialog) {
     const QAbstractButton* discard = box ? box->button(QMessageBox::Discard) : nullptr;
     if (qobject_cast<QFileDialog*>(&dialog)) plan({share == 0 ? "key Esc" : anyOf({"file one.lab.", "file two.lab."})});
     else if (discard && !m_steps.empty() && share > 2) plan({"click " + discard->text().remove('&') + '.'});
-    else if (box) planControl(dialog);
+    else if (box || share >= 7) planControl(dialog);
     else if (share < 3) plan({"key Esc"});
     else if (share < 6 && hasTextFieldFocus()) plan({"type " + newText(), "key Return"});
-    else if (share < 7) plan({"key " + anyOf({"Return", "Down", "Tab", "PgDown"})});
-    else planControl(dialog);
+    else plan({"key " + anyOf({"Return", "Down", "Tab", "PgDown"})});
 }
 
 void Habits::planControl(QWidget& window) {

@@ -170,7 +170,7 @@ int main(int argc, char** argv) {
     User user([&](const Computer& computer) -> std::optional<Gesture> {
         if (left-- > 0) return habits.next(computer);
         if (listed.empty()) return std::nullopt;
-        const Gesture first = listed.front();
+        Gesture first = listed.front();
         listed.pop_front();
         return first;
     });

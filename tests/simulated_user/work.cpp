@@ -67,6 +67,7 @@ QStringList Work::branchesIn(const QByteArray& text) {
     const auto* document = std::get_if<Document>(&parsed);
     if (!document || document->damage) giveUp("ZabLab cannot read its own file", QString::fromUtf8(text.left(400)));
     std::vector<BranchInfo> all;
+    all.reserve(document->futures.size());
     for (const SavedFuture& branch : document->futures) all.push_back(branch.info);
     return of(all, all.at(static_cast<std::size_t>(document->shown))).branches;
 }
