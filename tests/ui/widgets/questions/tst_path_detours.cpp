@@ -114,15 +114,13 @@ private slots:
         goTo("Turn S1 off");
         run().setPacing({});
         const QRect picture = stage().geometry();
-        bool hasPlayed = false;
-        const QObject listener;
-        connect(&shell(), &Shell::refreshed, &listener, [&] { hasPlayed = hasPlayed || progress().playing; });
         clickOn(powerOf(1));
         saveScreen();
         const QString result = caption();
         QVERIFY2(result.startsWith("C1 began to connect. C1 is connected again, with a new session."),
                  qPrintable(result));
-        QVERIFY(hasPlayed && pictureTexts().contains("/job = C2"));
+        QVERIFY(m_window->feed().movement().isOfPlay);
+        QVERIFY(pictureTexts().contains("/job = C2"));
         QCOMPARE(pictureTexts().filter("OK"), QStringList());
         QCOMPARE(stage().geometry(), picture);
         QCOMPARE(button("run.next")->text(), "Resume the lesson");
