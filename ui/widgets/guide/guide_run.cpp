@@ -56,21 +56,22 @@ void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::* caption, bool i
     m_shell.documents.dropUnusedTour();
     // The run opens beside the current lesson, so that the student can return with L. Only a file with branches
     // replaces the lesson.
-    if (script->others.empty()) m_shell.documents.openBeside(std::move(*script), replaces);
+    if (script->others.empty()) m_shell.documents.openBeside(*script, replaces);
     else if (!m_shell.documents.open(entry.path())) return;
     for (int i = 0; i < (*place).*caption; ++i) m_shell.bench.client.nextBeat();
-    begin(entry, *place, isInWalk);
+    begin(entry, *script, *place, isInWalk);
 }
 
 // A reload and a share code bring back the run, and only name its entry.
 void GuideRun::resume(const GuideEntry* entry) {
     const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
     if (const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, *entry) : std::nullopt)
-        begin(*entry, *place, false);
+        begin(*entry, *script, *place, false);
 }
 
-void GuideRun::begin(const GuideEntry& entry, const GuidePlace& place, bool isInWalk) {
+void GuideRun::begin(const GuideEntry& entry, const Script& script, const GuidePlace& place, bool isInWalk) {
     m_entry = &entry;
+    m_title = script.title;
     m_place = place;
     m_guess.reset();
     m_wasAnswered = false;
@@ -84,11 +85,10 @@ void GuideRun::judge(Truth guess) {
     StudyRecord::noteJudged(*m_entry, guess);
 }
 
-// An action of the student's makes another branch of the same script.
+// An action of the student's makes another branch of the same script. A run out of a document has no file's name.
 const GuideEntry* GuideRun::shown() const {
     if (!m_entry || m_shell.mode.layout().home) return nullptr;
-    const QString file = QString::fromStdString(m_shell.bench.client.script().file);
-    return file.endsWith(m_entry->path().section(u'/', -1)) ? m_entry : nullptr;
+    return m_shell.bench.client.script().title == m_title ? m_entry : nullptr;
 }
 
 void GuideRun::follow() {

@@ -38,12 +38,13 @@ signals:
 private:
     void openAt(const GuideEntry& entry, int GuidePlace::* caption, bool isInWalk);
     void resume(const GuideEntry* entry);
-    void begin(const GuideEntry& entry, const GuidePlace& place, bool isInWalk);
+    void begin(const GuideEntry& entry, const Script& script, const GuidePlace& place, bool isInWalk);
     void follow();
     void tell(bool isAnswered);
 
     Shell& m_shell;
     const GuideEntry* m_entry = nullptr;
+    std::string m_title;  ///< This is the title of the entry's script.
     GuidePlace m_place;
     std::optional<Truth> m_guess;
     bool m_wasAnswered = false, m_isInWalk = false;
