@@ -2,6 +2,7 @@
 // The user's actions in a branch, and taking them back. Undo replays from a checkpoint: a copy of the run for each
 // action would keep alive all the events that a long run lets go.
 #include "engine/runs/branches/branches.h"
+#include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/document/run_place.h"
 #include "engine/runs/document/sandbox.h"
@@ -248,7 +249,12 @@ const BranchInfo& Branches::pinUndone(Branch copy) {
     info.leftTime = shown().lab.world().now();
     info.rewoundFrom.reset();
     info.repeatsParent = false;
-    std::erase_if(info.bookmarks, [this](const Bookmark& mark) { return mark.at <= placeOf(shown()); });
+    // The copy dismisses the earlier questions. Otherwise, it would inherit them again at their next edit, and bring
+    // the undone action back into the lecture.
+    const auto isEarlier = [this](const Bookmark& mark) { return mark.at <= placeOf(shown()); };
+    std::erase_if(info.bookmarks, [&](const Bookmark& mark) { return isEarlier(mark) && !textsOf(mark).asks(); });
+    for (Bookmark& mark : info.bookmarks)
+        if (isEarlier(mark)) mark = bookmarkWith(mark.at, {.question = kNoQuestion});
     return info;
 }
 
