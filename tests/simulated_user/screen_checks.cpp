@@ -70,7 +70,8 @@ void ScreenChecks::noteGesture() {
 
 void ScreenChecks::seeBatch() {
     const TraceFeed& feed = m_computer.feed();
-    m_told.noteBatch(feed, m_computer.shell().part<RunActions>().engineSize().value_or(StepSize::Normal));
+    m_told.noteBatch(feed, m_computer.shell().part<RunActions>().engineSize().value_or(StepSize::Normal),
+                     m_captions->forClass().caption);
     if (const std::int64_t before = std::exchange(m_step, feed.view()->step); before != m_step) {
         m_isForward = m_step > before && (feed.movement().isStep || feed.movement().flows);
         m_keepsBadge = std::exchange(m_badge, feed.progress().badge) == feed.progress().badge;

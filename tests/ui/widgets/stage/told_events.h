@@ -12,7 +12,8 @@ namespace zab::tests {
 
 class ToldEvents {
 public:
-    void noteBatch(const TraceFeed& feed, StepSize size) {
+    /// `shown` is the caption that is on the screen.
+    void noteBatch(const TraceFeed& feed, StepSize size, const QString& shown) {
         const Trace& trace = feed.trace();
         const StepSubject& step = feed.progress().told ? *feed.progress().told : feed.view()->subject;
         const QString caption = stepCaptionOf(trace, *feed.view(), feed.progress(), size);
@@ -21,8 +22,9 @@ public:
             if (const Event* text = trace.lastMoment(kind, trace.size());
                 text && lessonText(std::string(trace.text(text->text))) == caption)
                 told = text->id;
-        // A sentence that is still on the screen was true when it came on, even if the next step has the same one.
-        if (std::exchange(m_lastCaption, caption) != caption) m_toldBy[caption] = told;
+        // A sentence that is still on the screen was true when it came on, even if a later step has the same one.
+        const bool isNew = std::exchange(m_lastCaption, caption) != caption;
+        if (isNew && (caption != shown || !m_toldBy.contains(caption))) m_toldBy[caption] = told;
     }
     /// Returns the newest event that the caption tells of, or nothing if no batch had that caption.
     std::optional<EventId> eventOf(const QString& caption) const {

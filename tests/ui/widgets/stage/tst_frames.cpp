@@ -50,7 +50,7 @@ private slots:
         m_rules = {};
         m_told = {};
         connect(&m_window->feed(), &TraceFeed::batchArrived, this,
-                [this] { m_told.noteBatch(m_window->feed(), StepSize::Normal); });
+                [this] { m_told.noteBatch(m_window->feed(), StepSize::Normal, caption()); });
     }
     void cleanup() {
         m_landings += m_rules.landings;
