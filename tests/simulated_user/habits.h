@@ -9,6 +9,7 @@
 
 #include <deque>
 #include <functional>
+#include <memory>
 
 class QMenu;
 class QWidget;
@@ -59,18 +60,24 @@ private:
     QString anyLink();
     void planDrag(const Computer& computer);
     void planRow(const Computer& computer);
+    QString anyOpening(const Computer& computer);
+    /// Adds the steps that open a run in a new document and work in it. They note their gestures in `visit`.
+    void addVisit(const std::shared_ptr<QStringList>& visit);
+    void planAnswerOrNext(const Computer& computer);
     void planOwnWork();
     void planRoutine();
     void planUndoRoutine();
     void planFileRoutine();
     void planStudyRoutine();
     void planChallengeRoutine();
+    void planPathRoutine();
     void planSecondVisit();
+    void planVisitInNewWindow();
     void planThereAndBack(const Computer& computer);
 
     Prng m_dice;
     std::uint64_t m_place;
-    bool m_hasProjector;
+    bool m_hasProjector, m_hasBegunRoutines = false;
     Role m_role = Role::Follower;
     std::deque<QString> m_planned;
     std::deque<Step> m_steps;

@@ -5,14 +5,24 @@
 #include "ui/features/course/answer_history.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/poll.h"
-#include "ui/features/course/study_record.h"
 #include "ui/widgets/guide/guide_run.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/questions/lesson_menus.h"
 
 #include <QAbstractButton>
 #include <QSettings>
 
 namespace zab::tests {
+namespace {
+
+std::optional<std::size_t> stopOf(const BranchInfo& branch, const Plan& path) {
+    if (branch.id != BranchInfo::kLesson || !branch.script) return std::nullopt;
+    const std::vector<const CourseLesson*> stops = path.stops();
+    const auto stop = std::ranges::find(stops, courseLessonOf(branch.script->file));
+    return stop == stops.end() ? std::nullopt : std::optional<std::size_t>(stop - stops.begin());
+}
+
+}  // namespace
 
 void ProgressChecks::watchNewWindow() {
     Shell& shell = m_computer.shell();
@@ -22,6 +32,9 @@ void ProgressChecks::watchNewWindow() {
     };
     forgetRun();
     connect(&shell.documents, &Documents::opened, this, forgetRun);
+    m_isOnTrack = false;
+    for (const auto& [id, path] : {std::pair("path", &firstHour()), std::pair("path.second", &secondHour())})
+        connect(&shell.actions.action(id), &QAction::triggered, this, [this, path] { m_resumed = path; });
     connect(&shell.actions.action("study.retry"), &QAction::triggered, this, [this] { m_isRetry = true; });
     for (std::size_t option = 0; option < Poll::kMostOptions; ++option)
         connect(&shell.actions.action("question.option" + std::to_string(option + 1)), &QAction::triggered, this,
@@ -42,7 +55,8 @@ std::optional<ProgressChecks::Waiting> ProgressChecks::waiting() const {
     const Poll& poll = shell.part<Poll>();
     if (!m_computer.isAnswered() || !shell.mode.state().studies() || !poll.takesVotes()) return std::nullopt;
     return Waiting{poll.question()->text, poll.question()->right,
-                   poll.isOfClaim() ? shell.part<GuideRun>().shown() : nullptr};
+                   poll.isOfClaim() ? shell.part<GuideRun>().shown() : nullptr,
+                   poll.ofProblem() ? std::optional(poll.problem()->name) : std::nullopt};
 }
 
 void ProgressChecks::noteGesture(const Gesture& gesture) {
@@ -51,6 +65,7 @@ void ProgressChecks::noteGesture(const Gesture& gesture) {
     if (!m_computer.runs()) return;
     m_gestures += gesture.countOfPresses();
     m_waiting = waiting();
+    m_isOnTrack = m_isOnTrack && gesture.verb == "key" && QStringList{"PgDown", "1", "2", "3"}.contains(gesture.target);
     if (const auto* erase = m_computer.front().findChild<QAbstractButton*>("erase"))
         connect(erase, &QAbstractButton::clicked, this, [this] { m_hasErased = true; });
 }
@@ -60,6 +75,7 @@ void ProgressChecks::look(bool hasRested) {
     checkAnswer();
     if (m_settingsAtQuit && m_computer.window().isVisible())
         expectEqual("A setting has not come back", settings(), *std::exchange(m_settingsAtQuit, std::nullopt));
+    checkPlace(hasRested);
     if (hasRested) checkVerdict(), checkWin();
     m_gestures = 0;
     m_answer.reset();
@@ -70,7 +86,7 @@ void ProgressChecks::checkNothingIsLost() {
     settings.beginGroup("answers");
     std::map<QString, QString> now;
     for (const QString& key : settings.allKeys()) now[key] = settings.value(key).toString();
-    if (std::exchange(m_hasErased, false)) m_stored.clear(), m_answeredOn.clear();
+    if (std::exchange(m_hasErased, false)) m_stored.clear(), m_answeredOn.clear(), m_places.clear();
     for (const auto& [key, before] : m_stored) {
         const auto found = now.find(key);
         if (found != now.end() && found->second == before) continue;
@@ -85,16 +101,38 @@ void ProgressChecks::checkNothingIsLost() {
 // Only a day's first answer counts, unless the student has asked to retry the question.
 void ProgressChecks::checkAnswer() {
     if (!m_waiting) return;
-    const auto& [text, right, claim] = *m_waiting;
-    const bool isSure = m_gestures == 1 && m_answer && !m_computer.shell().part<Poll>().problem();
+    const auto& [text, right, claim, problem] = *m_waiting;
+    const bool isSure = m_gestures == 1 && m_answer;
     if (!isSure && m_computer.shell().part<Poll>().takesVotes() && !m_computer.progress().playing && !m_answer) return;
     const bool isFirstOfDay = std::exchange(m_answeredOn[text], StudyRecord::today()) != StudyRecord::today();
     const bool isRetry = std::exchange(m_isRetry, false);
     if (!m_known.insert(text).second || !isSure) return;
+    if (problem) {
+        const auto isThisAnswer = [&](const GivenAnswer& one) {
+            return one.seed == problem->seed && one.isRight == (*m_answer == right);
+        };
+        if (isFirstOfDay && std::ranges::none_of(StudyRecord::historyOf(problem->skill).all(), isThisAnswer))
+            reportFault("The answer to a problem is not recorded", text.c_str());
+        return;
+    }
     const auto result = *m_answer == right ? StudyRecord::Result::Right : StudyRecord::Result::Wrong;
     const bool isRecorded = claim ? StudyRecord::judgmentOf(*claim) == static_cast<Truth>(*m_answer)
                                   : (!isFirstOfDay && !isRetry) || StudyRecord::resultOf(text) == result;
     if (!isRecorded) reportFault("An answer is not recorded", text.c_str());
+}
+
+// Whoever comes to a stop in another way than through its path may or may not have moved on that path.
+void ProgressChecks::checkPlace(bool hasRested) {
+    const Plan *resumed = std::exchange(m_resumed, nullptr), *path = m_computer.shell().part<LessonMenus>().path();
+    m_isOnTrack = m_isOnTrack || resumed;
+    if (!path) return;
+    const std::optional<std::size_t> stop = stopOf(m_computer.progress().branch, *path);
+    if (hasRested && !stop && !m_isOnTrack) return;
+    const std::map<const Plan*, StudyRecord::Place>::node_type left = m_places.extract(path);
+    if (!hasRested || !stop || !m_isOnTrack || StudyRecord::isFinished(*path)) return;
+    const StudyRecord::Place place = m_places[path] = {*stop, m_computer.progress().beat};
+    if (resumed && left && left.mapped() != place)
+        reportFault("A path does not go on where the student has left it", path->pathId);
 }
 
 void ProgressChecks::checkVerdict() const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/simulated_user/gesture.h"
+#include "ui/features/course/study_record.h"
 
 #include <QDate>
 #include <QObject>
@@ -32,11 +33,13 @@ private:
         std::string text;
         std::size_t right = 0;
         const GuideEntry* claim = nullptr;
+        std::optional<ProblemName> problem = {};
     };
 
     std::optional<Waiting> waiting() const;
     void checkNothingIsLost();
     void checkAnswer();
+    void checkPlace(bool hasRested);
     void checkVerdict() const;
     void checkWin();
     QString settings() const;
@@ -49,6 +52,9 @@ private:
     std::set<std::string> m_known;
     std::map<std::string, QDate> m_answeredOn;
     bool m_isRetry = false, m_hasErased = false, m_hasMoved = false;
+    std::map<const Plan*, StudyRecord::Place> m_places;  ///< The student has left each path there.
+    const Plan* m_resumed = nullptr;
+    bool m_isOnTrack = false;  ///< The student has taken up a path, and opened nothing else since.
     std::map<QString, QString> m_stored;
     std::optional<QString> m_settingsAtQuit;
 };

@@ -5,6 +5,7 @@
 #include "tests/simulated_user/replay_check.h"
 #include "tests/simulated_user/work.h"
 #include "ui/widgets/classroom/class_window.h"
+#include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/stage/stage_view.h"
 
 #include <QAbstractButton>
@@ -60,17 +61,37 @@ void addVisible(QStringList& screen, const QWidget& parent) {
 
 }  // namespace
 
+QStringList lastingChoices(const Computer& computer) {
+    static const QRegularExpression lasting(
+        R"(^(language\.|theme\.|speed\.|step\.|present|blank|study$|view\.(everything|pings|reduceMotion|split)))");
+    Shell& shell = computer.shell();
+    QStringList ids;
+    for (const ActionSpec& spec : shell.actions.specs()) {
+        const QString id = QString::fromStdString(spec.id);
+        if (shell.actions.action(spec.id).isChecked() && id.contains(lasting)) ids << id;
+    }
+    for (const std::string& panel : {shell.mode.state().sideDrawer, shell.mode.state().bottomDrawer})
+        if (!panel.empty() && panel != "details") ids << "show." + QString::fromStdString(panel);
+    return ids;
+}
+
+QString RepetitionChecks::surroundings() const {
+    const WindowState& state = m_computer.shell().mode.state();
+    QString text;
+    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize;
+    if (const Plan* plan = m_computer.shell().part<LessonMenus>().plan()) text += plan->title;
+    // A message takes room from the picture.
+    for (const UserMessage& message : m_computer.shell().messages.all()) text += message.text;
+    return text;
+}
+
 QString RepetitionChecks::settings() const {
     Shell& shell = m_computer.shell();
-    const WindowState& state = shell.mode.state();
-    QString text;
+    QString text = surroundings();
     // A drawer keeps the scale that the picture had when it was opened.
-    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize
-                  << m_computer.stage().options().lostWidth << m_computer.stage().size();
+    QDebug(&text) << m_computer.stage().options().lostWidth << m_computer.stage().size();
     for (const ActionSpec& spec : shell.actions.specs())
         if (shell.actions.action(spec.id).isChecked()) text += ' ' + QString::fromStdString(spec.id);
-    // A message takes room from the picture.
-    for (const UserMessage& message : shell.messages.all()) text += message.text;
     return text;
 }
 
@@ -83,7 +104,8 @@ QStringList RepetitionChecks::screen() const {
     for (const ActionSpec& spec : actions.specs()) {
         const QAction& action = actions.action(spec.id);
         // A lesson's entry gets a check mark from the first visit.
-        if (action.isEnabled() && !spec.id.starts_with("lesson.")) screen << action.objectName() + ": " + action.text();
+        if (action.isEnabled() && !spec.id.starts_with("lesson."))
+            screen << action.objectName() + ": " + action.text() + (action.isChecked() ? " (checked)" : "");
     }
     screen.sort();
     return screen;
@@ -93,11 +115,14 @@ void RepetitionChecks::noteGesture(const Gesture& gesture) {
     const bool isPlain = std::exchange(m_hasRested, false) && &m_computer.front() == &m_computer.window();
     if (!isPlain) {
         m_story = QString::number(++m_unknowns);
+        m_visit.clear();
     } else if (opensARun(gesture)) {
         // The new run joins the document.
         const Progress& progress = m_computer.progress();
         m_story = Work::of(progress.branches, progress.branch).savedText() + QString::number(progress.branches.size());
+        m_visit = m_story + lastingChoices(m_computer).join(' ');
     }
+    if (!m_visit.isEmpty()) m_visit += gesture.verb + gesture.target;
     if (isPlain && !changesOnlyASetting(gesture)) m_story += settings() + gesture.verb + gesture.target;
 }
 
@@ -106,13 +131,20 @@ void RepetitionChecks::look(bool hasRested) {
     if (!m_hasRested) return;
     const QStringList now = screen();
     checkLanguage(now);
-    const auto [known, isNew] = m_screens.try_emplace(qHash(m_story + settings()), now);
+    compareWithEarlier("The same gestures lead to another screen", m_story + settings(), now);
+    if (m_visit.isEmpty()) return;
+    m_visit += surroundings();
+    compareWithEarlier("A run depends on what came before it", m_visit, now);
+}
+
+void RepetitionChecks::compareWithEarlier(const char* rule, const QString& key, const QStringList& screen) {
+    const auto [known, isNew] = m_screens.try_emplace(qHash(key), screen);
     if (isNew) return;
-    reportLine("again", {});
+    reportLine("again", rule);
     QStringList gone, added;
-    std::ranges::set_difference(known->second, now, std::back_inserter(gone));
-    std::ranges::set_difference(now, known->second, std::back_inserter(added));
-    expectEqual("The same gestures lead to another screen", added.join(" | "), gone.join(" | "));
+    std::ranges::set_difference(known->second, screen, std::back_inserter(gone));
+    std::ranges::set_difference(screen, known->second, std::back_inserter(added));
+    expectEqual(rule, added.join(" | "), gone.join(" | "));
 }
 
 // An English text on a Chinese screen may be a name or a command, so only the other way is checked.

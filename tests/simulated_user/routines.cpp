@@ -4,6 +4,7 @@
 #include "tests/simulated_user/computer.h"
 #include "tests/simulated_user/habits.h"
 #include "tests/simulated_user/hands.h"
+#include "tests/simulated_user/repetition_checks.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/guide.h"
 #include "ui/widgets/files/document_actions.h"
@@ -102,12 +103,14 @@ QString Habits::anyLink() {
                   QString("#guide=") + claims[static_cast<std::size_t>(below(std::ssize(claims)))].id + "&run"});
 }
 
+void Habits::planAnswerOrNext(const Computer& computer) {
+    const bool asks = computer.shell().actions.action("question.option1").isEnabled();
+    plan({asks && computer.shell().mode.state().studies() ? anyOf({"key 1.", "key 2."}) : "key PgDown."});
+}
+
 void Habits::planStudyRoutine() {
     const QString link = anyLink();
-    const Step answer = [this](const Computer& computer) {
-        const bool asks = computer.shell().actions.action("question.option1").isEnabled();
-        plan({asks && computer.shell().mode.state().studies() ? anyOf({"key 1.", "key 2."}) : "key PgDown."});
-    };
+    const Step answer = [this](const Computer& computer) { planAnswerOrNext(computer); };
     plan({"menu language." + anyOf({"en.", "zh_CN."}), "paste " + link + '.'});
     for (int round = 0; round < 3; ++round) {
         mix(3 + below(3), {answer});
@@ -132,28 +135,69 @@ void Habits::planChallengeRoutine() {
     }
 }
 
-// RepetitionChecks compares the two visits.
-void Habits::planSecondVisit() {
-    const QString challenge = "paste #challenge=" + QString::number(1 + below(17)) + '.';
-    const QString opening = anyOf({"menu sandbox.open.", challenge, challenge, "paste " + anyLink() + '.'});
-    const auto visit = std::make_shared<QStringList>(opening);
+// Half of the visits go where the user has just been, because a part that keeps too much shows it there.
+QString Habits::anyOpening(const Computer& computer) {
+    const bool isAlike = below(2) == 0;
+    const QString challenge = "paste #challenge=" + QString::number(1 + below(17));
+    if (isAlike && computer.progress().attempt) return challenge;
+    if (isAlike && computer.shell().isSandbox()) return "menu sandbox.open";
+    return isAlike ? "paste " + anyLink() : anyOf({"menu sandbox.open", challenge, "paste " + anyLink()});
+}
+
+void Habits::addVisit(const std::shared_ptr<QStringList>& visit) {
+    m_steps.push_back([this, visit](const Computer& computer) { *visit << anyOpening(computer) + '.'; });
+    m_steps.insert(m_steps.end(), {stepOf({"menu file.new."}), [this, visit](const Computer&) { plan(*visit); }});
     const Step goOn = [this, visit](const Computer& computer) {
-        QStringList choices{"key PgDown.", "key Right."};
+        QStringList buttons{"key Right"};
         // The buttons below the picture belong to the run.
         for (const Control& control : controlsIn(computer.window()))
             if (qobject_cast<QAbstractButton*>(control.widget) && !control.name.startsWith("run.") &&
                 computer.stage().mapFromGlobal(control.widget->mapToGlobal(QPoint())).y() > 0)
-                choices << "click " + control.name + '.';
-        *visit << anyOf(choices);
+                buttons << "click " + control.name;
+        const QString panel =
+            "menu show." + anyOf({"details", "event", "znodes", "timeline", "plot", "future", "property"});
+        *visit << anyOf({"key PgDown", "key PgDown", anyOf(buttons), anyOf(buttons), panel}) + '.';
         plan({visit->last()});
     };
-    const Step anew = stepOf({"menu file.new."});
+    mix(4, {goOn});
+}
+
+// RepetitionChecks compares the two visits.
+void Habits::planSecondVisit() {
+    const auto visit = std::make_shared<QStringList>();
     plan({"launch."});
-    m_steps.insert(m_steps.end(), {anew, stepOf({opening}), goOn, goOn, goOn});
+    addVisit(visit);
     mix(2 + below(3), {anyEdit(), stepOfAny({"key 1.", "key 2.", "key PgDown.", "key Home.", "key Ctrl+Z.", "key H."}),
                        stepOf({"paste " + anyLink() + '.', "key PgDown."}), stepOfAny({"menu practice.", "menu path."}),
                        [this](const Computer& computer) { planOnPicture(computer); }});
-    m_steps.insert(m_steps.end(), {stepOf({"wait."}), anew, [this, visit](const Computer&) { plan(*visit); }});
+    m_steps.insert(m_steps.end(),
+                   {stepOf({"wait."}), stepOf({"menu file.new."}), [this, visit](const Computer&) { plan(*visit); }});
+}
+
+// The first visit has all that the user has done so far behind it, and the second is made in a new window.
+void Habits::planVisitInNewWindow() {
+    const auto visit = std::make_shared<QStringList>(), choices = std::make_shared<QStringList>();
+    const Step discardOffer = [this](const Computer& computer) {
+        if (computer.shell().messages.find("recovery")) plan({"click " + DocumentActions::tr("Discard") + '.'});
+    };
+    const Step chooseAgain = [this, choices](const Computer& computer) {
+        const QStringList now = lastingChoices(computer);
+        for (const QString& id : std::as_const(*choices))
+            if (!now.contains(id)) plan({"menu " + id + '.'});
+    };
+    m_steps.insert(m_steps.end(), {stepOf({"wait."}), discardOffer,
+                                   [choices](const Computer& computer) { *choices = lastingChoices(computer); }});
+    addVisit(visit);
+    m_steps.insert(m_steps.end(), {stepOf({"launch."}), discardOffer, stepOf({"menu file.new."}), chooseAgain,
+                                   [this, visit](const Computer&) { plan(*visit); }});
+}
+
+// ProgressChecks expects the path to go on where the student has left it.
+void Habits::planPathRoutine() {
+    const QString path = anyOf({"menu path.", "menu path.second."});
+    plan({path});
+    mix(2 + below(6), {[this](const Computer& computer) { planAnswerOrNext(computer); }});
+    mix(1, {stepOf({"launch.", path}), stepOf({"paste " + anyLink() + '.', "key PgDown.", path})});
 }
 
 void Habits::planThereAndBack(const Computer& computer) {
@@ -175,11 +219,13 @@ void Habits::planThereAndBack(const Computer& computer) {
 }
 
 void Habits::planRoutine() {
-    const int share = below(18);
+    if (!std::exchange(m_hasBegunRoutines, true)) return planVisitInNewWindow();
+    const int share = below(17);
     if (share < 5) planUndoRoutine();
     else if (share < 9) planFileRoutine();
     else if (share < 12) planStudyRoutine();
     else if (share < 13) planChallengeRoutine();
+    else if (share < 14) planPathRoutine();
     else planSecondVisit();
 }
 

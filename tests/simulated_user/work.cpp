@@ -6,6 +6,8 @@
 #include "engine/runs/playback/own_questions.h"
 #include "tests/simulated_user/gesture.h"
 
+#include <QDebug>
+
 namespace zab::tests {
 namespace {
 
@@ -25,7 +27,7 @@ QString countsText(const std::vector<int>& counts) {
 }
 
 void addBranch(Work& work, const BranchInfo& branch) {
-    QStringList own{typed(branch.name), typed(branch.note), branch.kept ? "pinned" : "", actionsOf(branch)};
+    QStringList own{typed(branch.name), typed(branch.note), actionsOf(branch)};
     for (const StoredQuestion& question : storedQuestionsOf(branch)) work.texts.insert(typed(question.text));
     for (const Bookmark& mark : branch.bookmarks) {
         work.texts.insert(typed(textsOf(mark).note.value_or("")));
@@ -44,14 +46,28 @@ void addBranch(Work& work, const BranchInfo& branch) {
     }
     work.texts.insert(typed(branch.note));
     work.texts.erase(QString());
-    if (branch.hasWork()) work.branches << own.join("; ");
+    if (!own.join(QString()).isEmpty()) work.contents << own.join("; ");
+    if (branch.hasWork()) work.branches << own.join("; ") + (branch.kept ? "; pinned" : "");
+}
+
+// A file numbers its branches again, so the parent is named by its place.
+QString originOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
+    QString text;
+    QDebug(&text) << branch.script->title.c_str() << "of"
+                  << std::ranges::find(all, branch.parent, &BranchInfo::id) - all.begin() << "left at" << branch.leftAt
+                  << branch.text << branch.path.c_str() << branch.variation.has_value() << branch.wasLesson
+                  << branch.tells;
+    return text;
 }
 
 }  // namespace
 
 Work Work::of(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
     Work work;
-    for (const BranchInfo& branch : all) addBranch(work, branch);
+    for (const BranchInfo& branch : all) {
+        addBranch(work, branch);
+        work.tree << originOf(branch, all);
+    }
     if (std::ranges::none_of(all, hasOwnQuestions)) return work;
     for (const BranchInfo* run : runsOfLecture(all, shown.id == BranchInfo::kNone ? all.front() : shown)) {
         const BranchInfo &prepared = preparedRunOf(*run, all), &root = ensembleOf(*run, all);

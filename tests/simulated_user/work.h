@@ -30,6 +30,8 @@ struct Work {
     std::set<Votes> votes;
     std::vector<Example> lecture;
     QStringList branches;  ///< This has a line for each branch that would be worth saving.
+    QStringList contents;  ///< These lines leave out the pins, which an edit sets and Undo leaves.
+    QStringList tree;      ///< This says of each branch where it comes from.
 
     static Work of(const std::vector<BranchInfo>& all, const BranchInfo& shown);
     /// The lecture of a file is known only once its runs have been played.

@@ -8,10 +8,13 @@
 #include "ui/features/course/poll.h"
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
+#include "ui/widgets/branches/branches_panel.h"
 #include "ui/widgets/branches/lecture_list.h"
 #include "ui/widgets/guide/guide_run.h"
 #include "ui/widgets/playback/undo_actions.h"
+#include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -41,6 +44,30 @@ bool isPrepared(const QString& question, const std::vector<Work::Example>& lectu
     return false;
 }
 
+/// Reads each part of the window itself, and not what the window hands to the file.
+QString sightOf(const Computer& computer) {
+    Shell& shell = computer.shell();
+    const StageOptions& options = computer.stage().options();
+    const Selection& selection = shell.bench.lens.selection();
+    const WindowState& state = shell.mode.state();
+    const GuideEntry* entry = shell.part<GuideRun>().shown();
+    // A file has no places for servers that its run lacks.
+    const auto isThere = [&computer](int server) { return server <= std::ssize(computer.feed().view()->servers); };
+    QString text;
+    QDebug words(&text);
+    words << "view" << state.chosenView.c_str() << state.bottomDrawer.c_str() << (state.sideDrawer == "details")
+          << "selection" << qToUnderlying(selection.kind) << selection.server.value << selection.client.value
+          << selection.path.c_str() << "pings" << options.hidePings << "claim" << (entry ? entry->id : "") << "compared"
+          << computer.progress().comparison.has_value() << "followed"
+          << shell.part<TwinStages>().controller().followed().c_str();
+    if (const ServerId server = shell.bench.lens.treeServer(); server.value > 1 && isThere(server.value))
+        words << "tree of" << server.value;
+    for (const ClientId client : options.opened) words << "open" << client.value;
+    for (const auto& [server, place] : options.moved)
+        if (isThere(server)) words << "moved" << server;
+    return text;
+}
+
 }  // namespace
 
 void WorkChecks::watchNewWindow() {
@@ -58,6 +85,8 @@ void WorkChecks::watchNewWindow() {
     connect(&shell.documents, &Documents::opened, this, [this] { m_done.hasReplaced |= m_hasNewFileState; });
     connect(&shell.documents, &Documents::saved, this, [this](const QString& path) { m_done.savedAs = path; });
     connect(&m_computer.stage(), &StageView::serverDropped, this, [this] { m_done.hasDragged = true; });
+    connect(&shell.bench.feed, &TraceFeed::noticed, this,
+            [this](const Notice& notice) { m_done.hasCommanded |= notice.kind == Notice::Kind::Done; });
     connect(&shell.messages, &Messages::announced, this, [this] { m_done.hasMessage = true; });
 }
 
@@ -79,7 +108,8 @@ WorkChecks::State WorkChecks::state(bool hasRested) const {
     ViewState places;
     places.moved = view.moved;
     now.places = QString::fromStdString(formatView(places));
-    if (hasRested && !m_computer.shell().showsReal()) now.sight = QString::fromStdString(formatView(view));
+    if (hasRested && !m_computer.shell().showsReal())
+        now.sight = QString::fromStdString(formatView(view)) + ' ' + sightOf(m_computer);
     return now;
 }
 
@@ -93,6 +123,13 @@ void WorkChecks::noteChosenRow(const Gesture& gesture) {
     if (const QListWidgetItem* below = m_isRowHeld ? list->itemAt(pointIn(*list->viewport(), aim.at)) : nullptr)
         row = below->data(Qt::UserRole).isValid() ? below : list->item(list->row(below) + 1);
     m_done.chosenQuestion = row ? std::optional(row->text().section(". ", 1)) : std::nullopt;
+}
+
+// The Branches panel has a menu entry of its own, which does what the action does.
+void WorkChecks::noteDeletion(const Gesture& gesture, const QWidget& front) {
+    const auto& panel = m_computer.shell().part<BranchesPanel>();
+    if (gesture.verb == "choose" && gesture.target == BranchesPanel::tr("Delete") && front.parent() == &panel)
+        m_done.actions.insert("branch.delete");
 }
 
 void WorkChecks::noteGesture(const Gesture& gesture) {
@@ -116,6 +153,7 @@ void WorkChecks::noteGesture(const Gesture& gesture) {
     m_done.hadOffer |= shell.messages.find("recovery") != nullptr;
     if (const Question* question = shell.part<Poll>().question()) m_done.votedAt = question->askedStep;
     QWidget& front = m_computer.front();
+    noteDeletion(gesture, front);
     if (const auto* box = qobject_cast<QMessageBox*>(&front); box && box->button(QMessageBox::Discard))
         connect(box->button(QMessageBox::Discard), &QAbstractButton::clicked, this,
                 [this] { m_done.hasDiscarded = true; });
@@ -233,8 +271,10 @@ void WorkChecks::noteChange(const State& now) {
         !hasActed && !hasEdited && now.places == before.places && (!isSameRun || now.actions == before.actions);
     if (isQuiet && (isSameRun || (std::ranges::none_of(m_undoable, isOutOfReach) && m_redoable.empty()))) return;
     m_redoable.clear();
-    const bool isPlainAction = hasActed && !now.actions.isEmpty() && now.work.marks == before.work.marks &&
-                               !m_computer.progress().branch.tells && now.actionCount <= before.actionCount + 1;
+    // Next may play a start that the table has planned, and that is no reason for Undo to pass over an edit.
+    const bool isPlainAction = hasActed && m_done.hasCommanded && !now.actions.isEmpty() &&
+                               now.work.marks == before.work.marks && !m_computer.progress().branch.tells &&
+                               now.actionCount <= before.actionCount + 1;
     const bool isUndoable = isSingle() && (isPlainAction || (hasEdited && isUndoableEdit));
     if (!isUndoable || (hasActed && !m_undoable.empty() && m_undoable.back().isEdit)) m_undoable.clear();
     if (!isUndoable) return;
@@ -260,6 +300,9 @@ void WorkChecks::checkUndo(const State& now) {
         m_undoable.pop_back();
         expectEqual("Undo does not restore the lecture", now.work.editedText(), change.before.work.editedText());
         expectEqual("Undo does not restore the servers' places", now.places, change.before.places);
+        if (before.work.branches == change.after.work.branches)
+            expectEqual("Undo does not restore the branches", now.work.contents.join(" | "),
+                        change.before.work.contents.join(" | "));
         if (!change.isEdit) expectEqual("Undo does not restore the actions", now.actions, change.before.actions);
         if (!change.isEdit && !change.before.point.isEmpty() && before.step > change.before.step &&
             before.step >= change.after.step)
@@ -278,6 +321,9 @@ void WorkChecks::checkRedo(const State& now) {
     m_redoable.pop_back();
     expectEqual("Redo does not restore the lecture", now.work.editedText(), change.after.work.editedText());
     expectEqual("Redo does not restore the servers' places", now.places, change.after.places);
+    if (m_last->work.branches == change.before.work.branches)
+        expectEqual("Redo does not restore the branches", now.work.contents.join(" | "),
+                    change.after.work.contents.join(" | "));
     if (!change.isEdit) expectEqual("Redo does not restore the actions", now.actions, change.after.actions);
     if (!change.isEdit && !change.after.point.isEmpty())
         expectEqual("Redo does not return to the point before Undo", now.point, change.after.point);
@@ -308,6 +354,7 @@ void WorkChecks::checkReplacement(const State& now) {
     expectEqual("The work has not come back", now.work.savedText(), stored->work.savedText());
     // In front of a class, a lecture opens at its first question.
     if (stored->sight.isEmpty() || now.sight.isEmpty() || shell.mode.layout().isPresenting()) return;
+    expectEqual("The branches have not come back", now.work.tree.join(" | "), stored->work.tree.join(" | "));
     expectEqual("The actions have not come back", now.actions, stored->actions);
     expectEqual("The point in the run has not come back", now.point, stored->point);
     expectEqual("The view has not come back", now.sight, stored->sight);
@@ -324,6 +371,7 @@ void WorkChecks::checkSaving(const State& now, bool hasRested) {
                 reportFault("The saved file is not the document's", path);
             expectEqual("The file lacks some of the work", Work::branchesIn(file.readAll()).join(" | "),
                         now.work.branches.join(" | "));
+            expectEqual("The saved file is not the most recent one", documents.recentFiles().value(0), path);
             m_files[path] = now;
             m_saved = now.work.branches;
         }

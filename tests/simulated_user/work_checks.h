@@ -41,7 +41,7 @@ private:
         std::optional<std::int64_t> votedAt = {};
         QString savedAs = {};
         bool hasReplaced = false, hasDiscarded = false, hasDragged = false, undoesEdit = false, hasMessage = false;
-        bool hadOffer = false;
+        bool hadOffer = false, hasCommanded = false;
     };
     struct Change {
         State before, after;
@@ -53,6 +53,7 @@ private:
     bool did(const char* action) const { return m_done.actions.contains(action); }
     bool isSingle() const { return m_done.gestures == 1; }
     void noteChosenRow(const Gesture& gesture);
+    void noteDeletion(const Gesture& gesture, const QWidget& front);
     void checkTexts(const State& now) const;
     void checkLecture(const State& now) const;
     void checkListEdit(const State& now) const;
