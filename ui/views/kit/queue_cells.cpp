@@ -9,7 +9,7 @@
 namespace zab {
 namespace {
 
-constexpr double kCellGap = 0.2;
+constexpr double kCellGap = 0.2, kNarrowestCell = 0.5;
 const Type kQueueCellName{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 
 struct QueueCellWords {
@@ -171,7 +171,8 @@ QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<con
             room = lineOf(lane.rect, room.bottom() + kCellGap - lane.rect.top(), plan.rowHeight);
         }
         const double most = room.width() - (rest > 1 && rowsLeft == 0 ? forRest + kCellGap : 0);
-        if (words.width > most && i > 0) break;
+        // The first cell may lose its words, but where it has no room at all, it is counted with the rest.
+        if (words.width > most && (i > 0 || most < kNarrowestCell)) break;
         drawQueueCell(canvas, in, *messages[i], lane, words, take(std::min(words.width, most)), rowsLeft);
     }
     if (rest == 0) return ahead.width() > room.width() ? ahead : room;
