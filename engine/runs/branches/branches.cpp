@@ -180,7 +180,8 @@ BranchInfo& Branches::addCopy(int of) {
     std::erase_if(info.choices, [&](const ResultChoice& choice) { return choice.at.step > run(of).lab.step(); });
     for (const Bookmark& mark : m_all.at(of).info.bookmarks)
         if (std::string question = textsOf(mark).question; !question.empty() && mark.at.step <= run(of).lab.step())
-            info.bookmarks.push_back(bookmarkWith(mark.at, {.question = std::move(question)}));
+            info.bookmarks.push_back(
+                bookmarkWith(std::min(mark.at, placeOf(run(of))), {.question = std::move(question)}));
     Branch& copy = m_all.at(info.id);
     const Branch& original = m_all.at(of);
     copy.start = std::min(original.start, placeOf(*copy.run));

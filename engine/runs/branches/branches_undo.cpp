@@ -280,14 +280,16 @@ void Branches::undo() {
     const bool areOfParent = action.startsBranch && branch.info.repeatsParent &&
                              notes == notesAfter(action.before, m_all.at(branch.info.parent).info);
     const bool hasOtherWork = (!notes.empty() && !areOfParent) || hasRealRequestAfter(action.before, shown().lab);
+    // A branch that has left this one still has the action, and Redo could not give it its parent back.
+    const auto hasLeftIt = [id](const auto& other) { return other.second.info.parent == id; };
     std::optional<BranchInfo> pinned;
     goTo(shown(), action.before);
     if (!action.startsBranch || !returnToParent(branch)) {
         if (hasOtherWork) pinned = pinUndone(copyOf(asItWas));
         cutOff(branch, action);
         applyBookmarks(id);
-    } else if (branch.info.kept || hasOtherWork) {
-        branch.info.kept = true;
+    } else if (branch.info.kept || hasOtherWork || std::ranges::any_of(m_all, hasLeftIt)) {
+        branch.info.kept = branch.info.kept || hasOtherWork;
         branch.run = std::make_unique<PlayedRun>(*asItWas.run);
     } else {
         prune(id);

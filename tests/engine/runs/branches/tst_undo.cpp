@@ -59,6 +59,23 @@ private slots:
         QCOMPARE(state(), after);
     }
 
+    void aBranchKeepsItsParentThroughUndoAndRedo() {
+        m_branches->shown().player.nextBeat();
+        toggle(1);
+        const int parent = m_branches->shownId();
+        wait(msec(100));
+        const RunPlace middle = placeOf(m_branches->shown());
+        wait(sec(3));
+        goTo(m_branches->shown(), middle);
+        toggle(2);
+        QCOMPARE(m_branches->infos().back().parent, parent);
+        m_branches->show(parent, false);
+        m_branches->undo();
+        QCOMPARE(m_branches->shownId(), BranchInfo::kLesson);
+        m_branches->redo();
+        QCOMPARE(m_branches->infos().back().parent, parent);
+    }
+
     void undoKeepsABookmarkThatFollowedTheAction() {
         openSandbox();
         toggle(5);
