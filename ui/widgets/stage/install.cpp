@@ -67,7 +67,8 @@ void connectStage(Shell& shell, TwinStages& stages) {
         stage.set(&StageOptions::opened, {});
         emit stage.openedClientsChanged();
     });
-    QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
+    QObject::connect(&shell.documents, &Documents::opened, &stage, [&shell, &stage] {
+        shell.bench.lens.setTreeServer(ServerId{1});
         stage.set(&StageOptions::opened, {});
         stage.set(&StageOptions::toggled, {});
         stage.set(&StageOptions::cleared, {});
@@ -94,8 +95,8 @@ void keepStageState(Shell& shell, TwinStages& stages) {
     shell.addViewState(save, [&shell, &stages](const ViewState& view) {
         StageView& stage = stages.stage();
         stages.setPingsVisible(view.pings);
-        stage.set(&StageOptions::opened, {});
-        for (const ClientId client : view.opened) stage.openClient(client);
+        stage.set(&StageOptions::opened, view.opened);
+        emit stage.openedClientsChanged();
         stage.set(&StageOptions::moved, view.moved);
         stage.set(&StageOptions::cleared, view.cleared);
         emit stage.serversMoved();
