@@ -71,8 +71,12 @@ void Computer::launch(const QString& argument) {
     for (const char* id : kLeftOut) {
         QAction& action = shell().actions.action(id);
         action.disconnect(&shell().actions);
+        disconnect(&action, &QAction::toggled, nullptr, nullptr);
         // Qt has toggled its check mark, although nothing happens.
-        connect(&action, &QAction::triggered, this, [this] { shell().refresh(); });
+        connect(&action, &QAction::triggered, this, [this, &action] {
+            action.setChecked(false);
+            shell().refresh();
+        });
     }
     connect(&m_window->client(), &LabClient::asked, this, [this] {
         if (m_isEarly) QCoreApplication::postEvent(this, new QEvent(QEvent::User), Qt::HighEventPriority);

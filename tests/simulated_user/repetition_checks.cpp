@@ -2,9 +2,12 @@
 #include "tests/simulated_user/repetition_checks.h"
 
 #include "tests/simulated_user/computer.h"
+#include "tests/simulated_user/hands.h"
 #include "tests/simulated_user/replay_check.h"
 #include "tests/simulated_user/work.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/classroom/class_window.h"
+#include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/stage/stage_view.h"
 
@@ -15,6 +18,7 @@
 #include <QRegularExpression>
 #include <QTabBar>
 #include <QTextEdit>
+#include <QWindow>
 
 namespace zab::tests {
 namespace {
@@ -26,7 +30,8 @@ bool changesOnlyASetting(const Gesture& gesture) {
 }
 
 bool opensARun(const Gesture& gesture) {
-    return (gesture.verb == "paste" && gesture.target.startsWith('#')) || gesture.target == "sandbox.open";
+    const bool isLink = gesture.verb == "paste" && gesture.target.startsWith('#') && !hasTextFieldFocus();
+    return isLink || gesture.target == "sandbox.open";
 }
 
 QStringList textsOf(const QWidget& widget) {
@@ -63,7 +68,7 @@ void addVisible(QStringList& screen, const QWidget& parent) {
 
 QStringList lastingChoices(const Computer& computer) {
     static const QRegularExpression lasting(
-        R"(^(language\.|theme\.|speed\.|step\.|present|blank|study$|view\.(everything|pings|reduceMotion|split)))");
+        R"(^(language\.|theme\.|speed\.|step\.|present|blank|study$|client\.plays|view\.(everything|pings|reduceMotion|split)))");
     Shell& shell = computer.shell();
     QStringList ids;
     for (const ActionSpec& spec : shell.actions.specs()) {
@@ -78,8 +83,19 @@ QStringList lastingChoices(const Computer& computer) {
 QString RepetitionChecks::surroundings() const {
     const WindowState& state = m_computer.shell().mode.state();
     QString text;
-    QDebug(&text) << state.size << state.textPercent << state.presents << state.classSize;
+    // A window that was resized in full screen may not get the clicks on all of its area.
+    QDebug(&text) << m_computer.window().windowHandle()->size() << state.size << state.textPercent << state.presents
+                  << state.classSize;
     if (const Plan* plan = m_computer.shell().part<LessonMenus>().plan()) text += plan->title;
+    // The progress, the console's lines and the views of a split belong to the user, and not to a run.
+    if (state.isHome) text += StudyRecord::toFile();
+    if (const auto& console = m_computer.shell().part<ConsolePanel>(); console.isVisible()) {
+        QStringList lines;
+        addVisible(lines, console);
+        text += lines.join(' ');
+    }
+    if (const std::vector<ViewKind>& panes = m_computer.stage().kinds(); panes.size() > 1)
+        for (const ViewKind pane : panes) text += QString::number(qToUnderlying(pane));
     // A message takes room from the picture.
     for (const UserMessage& message : m_computer.shell().messages.all()) text += message.text;
     return text;

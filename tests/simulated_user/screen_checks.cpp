@@ -14,11 +14,14 @@
 #include "ui/widgets/stage/stage_private.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/narration/step_caption.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QAbstractButton>
 #include <QFile>
 #include <QLabel>
 #include <QRegularExpression>
+
+#include <numeric>
 
 namespace zab::tests {
 
@@ -201,6 +204,20 @@ void ScreenChecks::checkComparison() const {
     check(twins.beside(), shown.beside());
 }
 
+void ScreenChecks::checkTitleAndVotes() const {
+    Shell& shell = m_computer.shell();
+    const BranchInfo& run = m_computer.progress().branch;
+    if (shell.mode.layout().home || shell.showsReal()) return;
+    if (const QString title = m_computer.window().windowTitle(); !title.contains(lessonText(run.script->title)))
+        reportFault("The title is that of another run", title);
+    const Poll& poll = shell.part<Poll>();
+    if (!poll.question() || poll.isOfClaim()) return;
+    const auto stored = run.votes.find(poll.question()->askedStep);
+    const std::vector<int> counts = stored == run.votes.end() ? std::vector<int>() : stored->second;
+    if (poll.total() != std::reduce(counts.begin(), counts.end()))
+        reportFault("The votes on the screen are not those of the run", poll.question()->text.c_str());
+}
+
 QString ScreenChecks::visibleTexts() const {
     QStringList texts{m_computer.window().windowTitle(), m_captions->caption(), m_captions->forClass().heading};
     static const QRegularExpression clock("\\d:\\d\\d");
@@ -222,6 +239,7 @@ void ScreenChecks::seeRest() {
         reportFault("The window does not come to rest");
     checkDialogs();
     checkComparison();
+    checkTitleAndVotes();
     const WindowState& state = shell.mode.state();
     if (std::exchange(m_hadClassWindow, state.hasClassWindow()) && !state.presents && !state.hasPresenterView &&
         state.isBlank)

@@ -45,6 +45,7 @@ private:
     void checkRules();
     void checkDialogs() const;
     void checkComparison() const;
+    void checkTitleAndVotes() const;
     QString visibleTexts() const;
 
     const Computer& m_computer;

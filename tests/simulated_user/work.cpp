@@ -68,6 +68,7 @@ Work Work::of(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
         addBranch(work, branch);
         work.tree << originOf(branch, all);
     }
+    work.contents.sort();
     if (std::ranges::none_of(all, hasOwnQuestions)) return work;
     for (const BranchInfo* run : runsOfLecture(all, shown.id == BranchInfo::kNone ? all.front() : shown)) {
         const BranchInfo &prepared = preparedRunOf(*run, all), &root = ensembleOf(*run, all);

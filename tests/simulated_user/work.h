@@ -30,7 +30,7 @@ struct Work {
     std::set<Votes> votes;
     std::vector<Example> lecture;
     QStringList branches;  ///< This has a line for each branch that would be worth saving.
-    QStringList contents;  ///< These lines leave out the pins, which an edit sets and Undo leaves.
+    QStringList contents;  ///< These lines are sorted, and leave out the pins, which Undo does not take back.
     QStringList tree;      ///< This says of each branch where it comes from.
 
     static Work of(const std::vector<BranchInfo>& all, const BranchInfo& shown);

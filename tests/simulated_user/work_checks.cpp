@@ -108,8 +108,8 @@ WorkChecks::State WorkChecks::state(bool hasRested) const {
     ViewState places;
     places.moved = view.moved;
     now.places = QString::fromStdString(formatView(places));
-    if (hasRested && !m_computer.shell().showsReal())
-        now.sight = QString::fromStdString(formatView(view)) + ' ' + sightOf(m_computer);
+    if (hasRested && !m_computer.shell().showsReal()) now.sight = QString::fromStdString(formatView(view));
+    if (!now.sight.isEmpty() && !m_computer.shell().mode.layout().home) now.parts = sightOf(m_computer);
     return now;
 }
 
@@ -358,6 +358,7 @@ void WorkChecks::checkReplacement(const State& now) {
     expectEqual("The actions have not come back", now.actions, stored->actions);
     expectEqual("The point in the run has not come back", now.point, stored->point);
     expectEqual("The view has not come back", now.sight, stored->sight);
+    if (!stored->parts.isEmpty()) expectEqual("A part of the view has not come back", now.parts, stored->parts);
 }
 
 void WorkChecks::checkSaving(const State& now, bool hasRested) {

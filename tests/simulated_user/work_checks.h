@@ -30,6 +30,7 @@ private:
         std::int64_t step = 0;
         QString point = {};  ///< This is empty while the run plays.
         QString sight = {};  ///< This is what a file brings back besides. It is empty unless the window has rested.
+        QString parts = {};  ///< This is the same, as the parts of the window have it while the run is shown.
         QString places = {};
         std::uint64_t run = 0;
     };
