@@ -10,6 +10,7 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QFileDialog>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMessageBox>
 
@@ -176,8 +177,14 @@ void Habits::planInDialog(QWidget& dialog) {
     else if (discard && !m_steps.empty() && share > 2) plan({"click " + discard->text().remove('&') + '.'});
     else if (box || share >= 7) planControl(dialog);
     else if (share < 3) plan({"key Esc"});
-    else if (share < 6 && hasTextFieldFocus()) plan({"type " + newText(), "key Return"});
+    else if (share < 6 && hasTextFieldFocus()) planTyping(dialog);
     else plan({"key " + anyOf({"Return", "Down", "Tab", "PgDown"})});
+}
+
+void Habits::planTyping(const QWidget& dialog) {
+    plan({"type " + newText()});
+    if (dialog.findChildren<QLineEdit*>().size() > 1) plan({"key Tab", "type " + newText()});
+    plan({"key Return"});
 }
 
 void Habits::planControl(QWidget& window) {

@@ -38,6 +38,7 @@ private:
     void planWayIn();
     void planInMainWindow(const Computer& computer);
     void planInDialog(QWidget& dialog);
+    void planTyping(const QWidget& dialog);
     void planInMenu(const QMenu& menu);
     void planControl(QWidget& window);
     void planOnPicture(const Computer& computer);
