@@ -47,6 +47,7 @@ void followDetours(Shell& shell) {
     const auto hasActed = std::make_shared<bool>();
     QObject::connect(&feed, &TraceFeed::noticed, &shell,
                      [hasActed](const Notice& notice) { *hasActed = *hasActed || notice.kind == Notice::Kind::Done; });
+    QObject::connect(&feed, &TraceFeed::runEnded, &shell, [hasActed] { *hasActed = false; });
     const auto playToResult = [&shell, &feed, hasActed] {
         if (feed.waits() || feed.progress().playing || !std::exchange(*hasActed, false)) return;
         if (isOnDetour(shell) && !feed.progress().branch.tells) shell.bench.client.post(PlayToCaption{});
