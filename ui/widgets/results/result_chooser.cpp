@@ -235,17 +235,27 @@ void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question)
         return storeEdit(run, edited);
     }
     // The bookmark may have gained a note by the time that the edit is undone.
-    const auto put = [this, id = run.id, place = question.at](const std::string& text) {
-        const BranchInfo* now = findBy(m_shell.progress().branches, id, &BranchInfo::id);
-        if (!now) return;
-        const BookmarkTexts texts{textsAt(place.step, now->bookmarks).note, text};
-        if (id != m_shell.progress().branch.id) m_shell.documents.show(BranchInfo(*now));
-        m_shell.part<QuestionWalk>().showNewQuestion();
-        if (texts.isEmpty()) m_shell.bench.client.post(DropBookmark{place.step});
-        else m_shell.bench.client.post(SetBookmark{bookmarkWith(place, texts)});
+    const auto put = [this, place = question.at](const std::vector<int>& ids, const std::string& text) {
+        for (int shown = m_shell.progress().branch.id; const int id : ids) {
+            const BranchInfo* now = findBy(m_shell.progress().branches, id, &BranchInfo::id);
+            if (!now) continue;
+            const BookmarkTexts texts{textsAt(place.step, now->bookmarks).note, text};
+            if (std::exchange(shown, id) != id) m_shell.documents.show(BranchInfo(*now));
+            m_shell.part<QuestionWalk>().showNewQuestion();
+            if (texts.isEmpty()) m_shell.bench.client.post(DropBookmark{place.step});
+            else m_shell.bench.client.post(SetBookmark{bookmarkWith(place, texts)});
+        }
     };
     const std::string before = textsAt(question.at.step, run.bookmarks).question;
-    EditHistory::Edit edit{[put, before] { put(before); }, [put, text = question.text] { put(text); }, run, true};
+    // A removal reaches all copies of a question, but a new question reaches only the branches that inherit it.
+    std::vector<int> holders{run.id};
+    for (const BranchInfo* at = &run; question.text.empty() && !before.empty();) {
+        at = findBy(m_shell.progress().branches, at->parent, &BranchInfo::id);
+        if (!at || textsAt(question.at.step, at->bookmarks).question != before) break;
+        holders.insert(holders.begin(), at->id);
+    }
+    EditHistory::Edit edit{[put, holders, before] { put(holders, before); },
+                           [put, id = run.id, text = question.text] { put({id}, text); }, run, true};
     edit.redo();
     if (question.text != before) m_shell.part<EditHistory>().note(std::move(edit));
 }
