@@ -210,7 +210,8 @@ void Branches::cutOff(Branch& branch, const TakenAction& undone) {
     const std::int64_t firstOwn = info.deeds.empty() ? end.step : info.deeds.front().step;
     info.deeds.clear();
     info.path.clear();
-    for (const LoggedCommand& logged : commandsFromStep(lab, firstOwn)) addToName(info, withPacketNamed(logged, lab));
+    for (const LoggedCommand& logged : commandsFromStep(lab, firstOwn))
+        if (!endsLastAction(logged, lab)) addToName(info, withPacketNamed(logged, lab));
     for (const TakenAction& action : *branch.actions) notePath(info, action.last.command.get());
     for (auto& each : m_all) {
         BranchInfo& other = each.second.info;
