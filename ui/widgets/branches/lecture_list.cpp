@@ -107,6 +107,7 @@ void LectureList::follow() {
     if (rows != m_rows) {
         m_list->clear();
         m_rows = std::move(rows);
+        m_reached.reset();
         showRows();
         m_shell.actions.refresh();
     }
@@ -127,7 +128,6 @@ void LectureList::showRows() {
     m_edit->setText(tr("Edit, move, or delete"));
     m_list->setAccessibleName(tr("Your questions"));
     m_list->clear();
-    m_reached.reset();
     int examples = 0;
     for (uint i = 0; i < m_rows.size(); ++i) {
         if (i == 0 || m_rows[i].run != m_rows[i - 1].run) {
@@ -141,7 +141,11 @@ void LectureList::showRows() {
 }
 
 void LectureList::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) showRows();
+    if (event->type() == QEvent::LanguageChange) {
+        const int highlighted = m_list->row(m_list->selectedItems().value(0));
+        showRows();
+        m_list->setCurrentRow(highlighted);
+    }
     QWidget::changeEvent(event);
 }
 
