@@ -127,6 +127,23 @@ private slots:
         }
     }
 
+    // A drawer takes its width from the picture, which keeps its scale.
+    void noCellOfANarrowQueueVanishes() {
+        const tests::Moment moment =
+            tests::momentAfter("servers 3\nstart all\nrun 1s\ntraffic on\nrun 6s\nlink S1 latency 2s\nrun 3s\n");
+        const Theme theme = Theme::light(true).onScreen(768);
+        int cells = 0;
+        for (int width = 700; width < 1100; width += 10) {
+            const StageScene scene = sceneOf(ViewKind::All, moment, {width, 570}, theme, 1350 - width);
+            for (const ShapeGroup& thing : scene.things) {
+                if (thing.target.kind != HitKind::Packet || thing.queue == 0) continue;
+                ++cells;
+                QVERIFY2(thing.shapes.front().rect.width() >= 4, qPrintable(QString::number(width)));
+            }
+        }
+        QVERIFY(cells > 0);
+    }
+
     void aPathLosesWhatTellsLeast() {
         for (const auto& [text, wanted] :
              {std::pair("create /app/workers/w3", "create …/w3"), std::pair("/locks/lock-0000000007", "…/lock-…0007"),
