@@ -68,7 +68,8 @@ void addVisible(QStringList& screen, const QWidget& parent) {
 
 QStringList lastingChoices(const Computer& computer) {
     static const QRegularExpression lasting(
-        R"(^(language\.|theme\.|speed\.|step\.|present|blank|study$|client\.plays|view\.(everything|pings|reduceMotion|split)))");
+        R"(^(language\.|theme\.|speed\.|step\.|present|blank|study$|client\.plays|demos\.|)"
+        R"(view\.(everything|pings|reduceMotion|split)))");
     Shell& shell = computer.shell();
     QStringList ids;
     for (const ActionSpec& spec : shell.actions.specs()) {
@@ -87,7 +88,9 @@ QString RepetitionChecks::surroundings() const {
     QDebug(&text) << m_computer.window().windowHandle()->size() << state.size << state.textPercent << state.presents
                   << state.classSize;
     if (const Plan* plan = m_computer.shell().part<LessonMenus>().plan()) text += plan->title;
-    // The progress, the console's lines and the views of a split belong to the user, and not to a run.
+    // The filter, the progress, the console's lines and the views of a split belong to the user, and not to a run.
+    const EventFilter& filter = m_computer.shell().bench.lens.filter();
+    QDebug(&text) << qToUnderlying(filter.topic) << filter.server.value << filter.hideNoise;
     if (state.isHome) text += StudyRecord::toFile();
     if (const auto& console = m_computer.shell().part<ConsolePanel>(); console.isVisible()) {
         QStringList lines;
@@ -135,7 +138,8 @@ void RepetitionChecks::noteGesture(const Gesture& gesture) {
     } else if (opensARun(gesture)) {
         // The new run joins the document.
         const Progress& progress = m_computer.progress();
-        m_story = Work::of(progress.branches, progress.branch).savedText() + QString::number(progress.branches.size());
+        const Work work = Work::of(progress.branches, progress.branch);
+        m_story = work.savedText() + work.tree.join(' ');
         m_visit = m_story + lastingChoices(m_computer).join(' ');
     }
     if (!m_visit.isEmpty()) m_visit += gesture.verb + gesture.target;

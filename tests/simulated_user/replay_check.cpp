@@ -82,7 +82,7 @@ QStringList labelsOf(const StageScene& scene) {
 void checkStatements(const QStringList& texts, const ClusterView& view) {
     static const QRegularExpression claim(
         R"((?<!that |thinks |until |if |If |once )\bS(\d) (?:still )?(?:is (?:still |now )?)?)"
-        R"((the (?:new )?leader|leads|(?<=is )down|frozen|LOOKING|FOLLOWING|LEADING)\b)");
+        R"((the (?:new )?leader|leads|(?<=is )down|(?<=is )frozen|LOOKING|FOLLOWING|LEADING)\b)");
     for (const QString& text : texts)
         for (const QRegularExpressionMatch& match : claim.globalMatch(text)) {
             const ServerView& server = view.servers.at(match.captured(1).toUInt() - 1);

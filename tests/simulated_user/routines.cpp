@@ -138,7 +138,7 @@ void Habits::planChallengeRoutine() {
 // Half of the visits go where the user has just been, because a part that keeps too much shows it there.
 QString Habits::anyOpening(const Computer& computer) {
     const bool isAlike = below(2) == 0;
-    const QString challenge = "paste #challenge=" + QString::number(1 + below(17));
+    QString challenge = "paste #challenge=" + QString::number(1 + below(17));
     if (isAlike && computer.progress().attempt) return challenge;
     if (isAlike && computer.shell().isSandbox()) return "menu sandbox.open";
     return isAlike ? "paste " + anyLink() : anyOf({"menu sandbox.open", challenge, "paste " + anyLink()});

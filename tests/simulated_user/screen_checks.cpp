@@ -97,9 +97,10 @@ void ScreenChecks::checkStepMoves() {
 void ScreenChecks::seeFrame() {
     if (m_hasNewLanguage) checkLanguage();
     m_wasMoving = m_computer.stage().isMoving();
-    // A slow turn of the engine drops frames, and a whole fade may have passed in them.
+    // After a slow turn of the engine, or at a high speed, a whole fade may have passed between two frames.
     const std::chrono::milliseconds last = std::exchange(m_frameTime, clock::elapsed());
-    if (m_frameTime - last > std::chrono::milliseconds(2 * Computer::kFrameMs)) m_rules.forgetLastFrame();
+    const double speed = std::max(1.0, m_computer.feed().movement().speed);
+    if ((m_frameTime - last) * speed > std::chrono::milliseconds(2 * Computer::kFrameMs)) m_rules.forgetLastFrame();
     if (!std::exchange(m_hasNewFrame, false)) return;
     if (const std::optional<Left> left = std::exchange(m_left, std::nullopt)) checkFirstFrameOfRun(*left);
     checkClaim();

@@ -24,7 +24,10 @@ public:
                 told = text->id;
         // A sentence that is still on the screen was true when it came on, even if a later step has the same one.
         const bool isNew = std::exchange(m_lastCaption, caption) != caption;
-        if (isNew && (caption != shown || !m_toldBy.contains(caption))) m_toldBy[caption] = told;
+        if (isNew && caption != shown) m_toldBy[caption] = told;
+        // No batch brings the translation of the sentence that is on the screen when the language changes.
+        if (!m_toldBy.contains(caption)) m_toldBy[caption] = m_lastTold;
+        m_lastTold = told;
     }
     /// Returns the newest event that the caption tells of, or nothing if no batch had that caption.
     std::optional<EventId> eventOf(const QString& caption) const {
@@ -34,6 +37,7 @@ public:
 private:
     QHash<QString, EventId> m_toldBy;
     QString m_lastCaption;
+    EventId m_lastTold = kNoEvent;
 };
 
 }  // namespace zab::tests
