@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab: ZabLab on the command line.
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/zab_assignment.h"
 #include "app/cli/zab_chaos.h"
 #include "app/cli/zab_commands.h"
@@ -63,7 +64,7 @@ constexpr Subcommand kSubcommands[] = {
 QString wholeHelp() {
     QString help = QCoreApplication::translate("zab", "zab runs ZabLab scenarios from the command line.") + "\n\n";
     for (const Subcommand& command : kSubcommands) help += command.help() + '\n';
-    help += "  zab --help, zab --version\n\n";
+    help += "  zab --help, zab --version\n\n" + encodingHelp() + '\n';
     help += QCoreApplication::translate("zab",
         "Exit code: 0 if every expectation holds, 1 if any fails, 2 for invalid input.\n"
         "The .lab language is described in docs/language.md.");
@@ -97,8 +98,10 @@ int dispatch(const QStringList& words, Language& texts) {
     }
     for (const Subcommand& command : kSubcommands) {
         if (words.first() != QLatin1String(command.name)) continue;
-        if (asksForHelp(ownWords(words))) return printHelp(command.printsOnlyOwnHelp ? command.help() : wholeHelp());
-        return command.run(words.mid(1), texts);
+        if (asksForHelp(ownWords(words))) return printHelp(command.printsOnlyOwnHelp ? command.help() + encodingHelp() : wholeHelp());
+        QStringList rest = words.mid(1);
+        const QString problem = takeEncodingOption(rest);
+        return problem.isEmpty() ? command.run(rest, texts) : badInput(problem);
     }
     return badInput(QCoreApplication::translate("zab", "'%1' is not a zab command. See 'zab --help'.").arg(words.first().left(40)));
 }

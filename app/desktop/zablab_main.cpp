@@ -5,6 +5,7 @@
 #include "app/desktop/zablab_options.h"
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/desktop.h"
+#include "engine/core/platform/process.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/widgets/window/application.h"
 #include "ui/words/text/language.h"
@@ -84,6 +85,7 @@ int openWindow(const Options& options) {
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
     if (!options.screenshot.isEmpty()) return takePicture(window, options.screenshot, options.pictures);
     platform::leaveConsole();
+    platform::raiseDescriptorLimit();   // macOS allows only 256 at first, too few for phones and real clients
     if (options.file.isEmpty()) startInDocuments();
     window.restoreSettings();
     window.part<DocumentActions>().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));

@@ -75,7 +75,7 @@ QString problemOf(const QCommandLineParser& parser) {
     if (const QString clients = parser.value(QStringLiteral("open")); !parseClients(clients))
         return Text::tr("--open takes clients such as C1,C2, not '%1'.").arg(clients);
     const QString panel = parser.value(QStringLiteral("panel"));
-    if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property branches future znodes recipes registries").split(QLatin1Char(' ')).contains(panel))
+    if (!panel.isEmpty() && !QStringLiteral("details timeline event console plot property branches znodes").split(QLatin1Char(' ')).contains(panel))
         return Text::tr("--panel takes details, timeline, event, console, plot, property, branches, or znodes, not '%1'.").arg(panel);
     if (const QString view = parser.value(QStringLiteral("view")); parser.isSet(QStringLiteral("view")) && !viewNamed(view.toStdString()))
         return Text::tr("--view takes %1, not '%2'.").arg(viewChoices(), view);

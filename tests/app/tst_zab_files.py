@@ -145,10 +145,10 @@ class Exports(Files):
 
 
 class CodeLists(Files):
-    def check(self, rows, code=0):
+    def check(self, rows, *words, code=0):
         win = re.search("zab1:[-\\w]+", (ROOT / "tests/compat/fa970200/codes.csv").read_text("utf-8"))[0]
         data = rows if isinstance(rows, bytes) else rows.encode()
-        return self.zab("check", "--codes", self.file(data.replace(b"*", win.encode()), "list.csv"), code=code)
+        return self.zab("check", "--codes", self.file(data.replace(b"*", win.encode()), "list.csv"), *words, code=code)
 
     def test_a_header_in_any_words_is_skipped_and_named(self):
         for header in "Wer,Lösung", "同学,作答", "Who,Question 1":
@@ -191,8 +191,27 @@ class CodeLists(Files):
                 self.assertIn("Won: 2 of 2.", self.check("\n".join(rows)).stdout, rows)
         self.assertIn("Ivo", self.check("30 Dec 2026 9:01 Ivo,*").stdout)
 
-    def test_a_name_in_gbk_that_is_also_utf8(self):
-        self.assertIn("\t郑思\t", self.check("郑思,*".encode("gbk")).stdout)
+    def test_another_encoding_is_named_or_refused(self):
+        for name, encoding in ("张三", "gbk"), ("Иван", "windows-1251"), ("Šimon", "windows-1252"), ("山田", "shift_jis"):
+            rows = f"Al,*\n{name},*".encode(encoding)
+            self.assertRegex(self.check(rows, code=2).stderr, r"list\.csv:2: .*UTF-8.*--encoding gbk")
+            self.assertIn(f"\t{name}\t", self.check(rows, "--encoding", encoding).stdout)
+
+    def test_a_named_encoding_wins_over_utf8_but_not_over_a_mark(self):
+        self.assertIn("\t郑思\t", self.check("郑思,*".encode("gbk"), "--encoding", "gbk").stdout)
+        self.assertIn("\t郑思\t", self.check("郑思,*".encode("utf-8-sig"), "--encoding", "gbk").stdout)
+
+    def test_a_wrong_encoding_is_refused(self):
+        self.assertRegex(self.check(b"Al,*\n\x81 ,*", "--encoding", "gbk", code=2).stderr, ":2: this is not gbk text")
+        self.assertIn("such as gbk", self.check("Al,*", "--encoding", "klingon", code=2).stderr)
+
+    def test_a_script_is_decoded_by_its_mark_or_by_the_option(self):
+        script = 'servers 3\nstart all\nsay "北京"\n'
+        for encoding in "utf-16", "utf-32", "utf-8-sig":
+            self.assertIn("北京", self.zab("run", self.file(script.encode(encoding), "a.lab")).stdout)
+        path = self.file(script.encode("gbk"), "a.lab")
+        self.assertRegex(self.zab("run", path, code=2).stderr, "a.lab:3:6: .*--encoding gbk")
+        self.assertIn("北京", self.zab("run", path, "--encoding", "gbk").stdout)
 
 
 class Growth(Files):

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/common/zab_files.h"
 
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_warnings.h"
+#include "engine/core/base/phrases.h"
 #include "ui/features/files/files_beside.h"
 #include "ui/features/files/lab_file.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/own_translations.h"
-#include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 
@@ -16,18 +17,24 @@ QString spokenName(const Script& script) {
     return printable(QCoreApplication::translate("Lesson", script.branch.c_str()));
 }
 
+QString errorSentence(const ScriptError& error) {
+    if (error.message != Phrase(say::fileIsNotUtf8)) return engineSentence(error.phrase());
+    const QStringList place{fromStd(error.file), QString::number(error.line), QString::number(error.column)};
+    return undecodedSentence(place.join(u':'), inputEncoding());
+}
+
 QString damageSentence(const ScriptError& damage) {
     return QCoreApplication::translate("zab", "The file is damaged, so only the readable part is used: %1")
         .arg(engineSentence(damage.phrase()));
 }
 
 std::optional<Document> readDocument(const QString& file, QString& problem) {
-    const std::optional<std::string> bytes = readLabFile(file, problem);
+    const std::optional<std::string> bytes = readLabFile(file, inputEncoding(), problem);
     if (!bytes) return std::nullopt;
     auto parsed = parseDocument(*bytes, file.toStdString(), filesBeside(file));
     auto* document = std::get_if<Document>(&parsed);
     const std::optional<ScriptError> error = document ? document->damage : std::get<ScriptError>(parsed);
-    if (error && (!document || document->isScript)) problem = engineSentence(error->phrase());
+    if (error && (!document || document->isScript)) problem = errorSentence(*error);
     if (!document || !problem.isEmpty()) return std::nullopt;
     useOwnTranslations(scriptOfAll(*document));
     tellWarnings(*document->futures.front().info.script);
@@ -49,10 +56,6 @@ std::optional<std::size_t> chooseBranch(const Document& document, const std::opt
     }
     if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size())
         return number - 1;
-    const QStringList ids = TextIds::shipped().idsOfDigest(TextIds::digestOf(wanted.value_or(QString())));
-    for (std::size_t i = 0; i < all.size(); ++i)  // The branch may have had that name in another release.
-        for (const QString& id : TextIds::shipped().idsOfDigest(TextIds::digestOf(fromStd(all[i].branch))))
-            if (ids.contains(id)) return i;
     problem = QCoreApplication::translate("zab", "Use --branch to choose one of this file's branches: %1.")
                   .arg(names.join(QStringLiteral(", ")));
     return std::nullopt;

@@ -21,6 +21,7 @@ std::optional<Script> oneScriptOf(const Document& document, const std::optional<
 std::optional<Script> readOneScript(const QString& file, const std::optional<QString>& wanted, QString& problem);
 
 QString spokenName(const Script& script);
+QString errorSentence(const ScriptError& error);
 QString damageSentence(const ScriptError& damage);
 
 }  // namespace zab

@@ -17,6 +17,7 @@ namespace zab {
 constexpr int kAllGood = 0;
 constexpr int kExpectationFailed = 1;
 constexpr int kBadInput = 2;
+constexpr int kIncomplete = 3;   ///< Nothing has failed, but not everything was tried.
 
 /// The words behind a command, one after the other. The first mistake becomes one sentence in `problem`; nothing is read behind it.
 class WordReader {

@@ -67,6 +67,8 @@ ZAB_PHRASE(paceOfClock, 0, QT_TRANSLATE_NOOP("Engine", "the clock speed must be 
 ZAB_PHRASE(noClosingQuote, 0, QT_TRANSLATE_NOOP("Engine", "this string has no closing quote"))
 ZAB_PHRASE(badEscape, 0, QT_TRANSLATE_NOOP("Engine", "expected \\\", \\\\, \\n, \\t or \\xHH in a string"))
 ZAB_PHRASE(isNotUtf8, 0, QT_TRANSLATE_NOOP("Engine", "this is not UTF-8 text"))
+ZAB_PHRASE(mayFollowFrom, 2, QT_TRANSLATE_NOOP("Engine", "%1 (note that %2)"))
+ZAB_PHRASE(fileIsNotPlainText, 0, QT_TRANSLATE_NOOP("Engine", "this file is not plain text: save it as plain text with UTF-8 encoding"))
 ZAB_PHRASE(fileIsNotUtf8, 0, QT_TRANSLATE_NOOP("Engine", "this file is not UTF-8 text: save it as plain text with UTF-8 encoding"))
 ZAB_PHRASE(quotesOfTwoKinds, 2, QT_TRANSLATE_NOOP("Engine", "this string starts with %1 and ends with %2: the quotes must match"))
 ZAB_PHRASE(commaInNumber, 0, QT_TRANSLATE_NOOP("Engine", "numbers cannot contain commas: write 10000ms or 2.5s"))

@@ -251,9 +251,8 @@ ZAB_PHRASE(
     QT_TRANSLATE_NOOP("Engine",
                       "%1's %2 and the leader's last write, %3, are from one epoch, so it is enough to cut the log."))
 ZAB_PHRASE(problemCutCrossesEpochs, 3,
-           QT_TRANSLATE_NOOP(
-               "Engine",
-               "%1's %2 has to go, but the leader has writes of epoch %3. ZooKeeper sends no TRUNC across epochs."))
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1's %2 has to go, but the leader has writes of epoch %3. So it sends SNAP instead."))
 ZAB_PHRASE(problemBeliefBehindIsSnap, 0, QT_TRANSLATE_NOOP("Engine", "A server that has missed writes needs a SNAP."))
 ZAB_PHRASE(problemBeliefAlwaysTrunc, 0,
            QT_TRANSLATE_NOOP(

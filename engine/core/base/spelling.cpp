@@ -1,54 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/base/spelling.h"
 
-#include "engine/core/base/utf8.h"
-
 #include <algorithm>
 
 namespace zab::script {
 namespace {
-
-/// How the units of a text are stored; one byte: as UTF-8.
-struct Units {
-    std::size_t bytes = 1;
-    bool bigEndian = false;
-    std::size_t mark = 0;   ///< length of the byte order mark
-};
-
-/// In UTF-16 most characters of a script have a zero byte, always on the same side.
-Units unmarked(std::string_view bytes) {
-    std::size_t zeros[2] = {0, 0};
-    for (std::size_t i = 0; i < bytes.size(); ++i) zeros[i & 1] += bytes[i] == '\0' ? 1 : 0;
-    const std::size_t most = std::max(zeros[0], zeros[1]), least = std::min(zeros[0], zeros[1]);
-    const bool wide = most > bytes.size() / 8 && least < most / 8 && bytes.find('\0') < bytes.find_last_not_of('\0');
-    return wide ? Units{2, zeros[0] > zeros[1], 0} : Units{};
-}
-
-Units unitsOf(std::string_view bytes) {
-    using namespace std::string_view_literals;
-    if (bytes.starts_with("\xef\xbb\xbf"sv)) return {1, false, 3};
-    if (bytes.starts_with("\xff\xfe\0\0"sv)) return {4, false, 4};
-    if (bytes.starts_with("\0\0\xfe\xff"sv)) return {4, true, 4};
-    if (bytes.starts_with("\xff\xfe"sv)) return {2, false, 2};
-    if (bytes.starts_with("\xfe\xff"sv)) return {2, true, 2};
-    return unmarked(bytes);
-}
-
-std::string fromUnits(std::string_view bytes, const Units& units) {
-    std::string out;
-    char32_t high = 0;   // the first half of a pair, waiting for the second
-    for (std::size_t at = 0; at + units.bytes <= bytes.size(); at += units.bytes) {
-        char32_t c = 0;
-        for (std::size_t i = 0; i < units.bytes; ++i) c = c << 8 | static_cast<unsigned char>(bytes[at + (units.bigEndian ? i : units.bytes - 1 - i)]);
-        const bool second = c >= 0xdc00 && c < 0xe000;
-        if (high && second) c = 0x10000 + ((high - 0xd800) << 10) + (c - 0xdc00);
-        else if (high) appendUtf8(out, high);
-        high = c >= 0xd800 && c < 0xdc00 ? c : 0;
-        if (!high) appendUtf8(out, std::min<char32_t>(c, 0x110000));
-    }
-    if (high || bytes.size() % units.bytes != 0) out += '\xff';   // the file was cut off
-    return out;
-}
 
 struct Form {
     char32_t first, last;
@@ -67,10 +23,8 @@ constexpr Form kForms[] = {
 
 }  // namespace
 
-std::string_view asUtf8(std::string_view bytes, std::string& held) {
-    const Units units = unitsOf(bytes);
-    std::string_view text = bytes.substr(units.mark);
-    if (units.bytes > 1) text = held = fromUnits(text, units);
+std::string_view withoutPadding(std::string_view text) {
+    if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
     constexpr std::string_view filling("\0\x1a", 2);   // of blocks, and the end of a file in DOS
     const std::size_t last = text.find_last_not_of(filling);
     return text.substr(0, last == std::string_view::npos ? 0 : last + 1);

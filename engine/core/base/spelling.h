@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The forms in which people save and type a script: other encodings, and what keyboards, word processors and slides make of a sign.
+// The forms in which people save and type a script: what keyboards, word processors and slides make of a sign.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 namespace zab::script {
 
-/// The bytes of a file as UTF-8 text: without byte order mark, UTF-16 and UTF-32 turned into it, and without what only fills the end.
-/// Points into `bytes`, or into `held` where something had to be turned. What is no text stays what it is. O(length).
-std::string_view asUtf8(std::string_view bytes, std::string& held);
+/// Leaves out the byte order mark, and what only fills the end of a file.
+std::string_view withoutPadding(std::string_view text);
 /// Text that says by its first bytes that it is no plain text: RTF, or the archive that a word processor writes.
 bool isWordProcessor(std::string_view text);
 

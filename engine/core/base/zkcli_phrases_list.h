@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of phrases_list.h that ZabLab adds to the output of zkCli commands (engine/script/zkcli).
+ZAB_PHRASE(zkCliRedoes, 1, QT_TRANSLATE_NOOP("Engine", "This repeats: %1"))
 ZAB_PHRASE(zkCliRunsAs, 1,
            QT_TRANSLATE_NOOP("Engine", "zkCli commands now run as %1. To switch, click another client."))
 ZAB_PHRASE(zkCliSamePrompt, 2,

@@ -60,17 +60,18 @@ void tellPageOf([[maybe_unused]] const std::string& path) {
 }
 
 std::error_code replaceAtomically(const std::string& path, const platform::Status& old, const Producer& produce,
-                                  bool syncs) {
+                                  WriteOptions options) {
     TemporaryFile temporary;
     std::error_code error = temporary.createBeside(path, old);
+    if (!error && options.isPrivate) temporary.handle.makePrivate();
     if (!error) error = writeAll(temporary.handle, produce);
-    if (!error && syncs) error = temporary.handle.syncAll();
+    if (!error && options.syncs) error = temporary.handle.syncAll();
     if (!error) error = temporary.handle.close();
     if (!error) error = platform::rename(temporary.path, path);
     if (error) return error;
     temporary.path.clear();
     tellPageOf(path);
-    return syncs ? platform::syncFolder(platform::splitPath(path).first) : std::error_code();
+    return options.syncs ? platform::syncFolder(platform::splitPath(path).first) : std::error_code();
 }
 
 std::error_code writeInPlace(const std::string& path, const Producer& produce, bool syncs) {
@@ -106,7 +107,7 @@ std::error_code writeFile(const std::string& path, const Producer& produce, Writ
     // A rename would not ask whether the file is write-protected.
     if (const std::error_code error = old.kind == Kind::Regular ? platform::checkWritable(target) : std::error_code())
         return error;
-    const std::error_code error = replaceAtomically(target, old, produce, options.syncs);
+    const std::error_code error = replaceAtomically(target, old, produce, options);
     const bool overwrites = options.mayOverwriteInPlace && old.kind == Kind::Regular && forbidsReplacing(error);
     return overwrites ? writeInPlace(path, produce, options.syncs) : error;
 }

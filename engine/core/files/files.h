@@ -14,6 +14,8 @@ struct WriteOptions {
     bool syncs = true;
     /// Overwrite a file that can be written but not replaced: its folder is read-only, or it is a mount point.
     bool mayOverwriteInPlace = false;
+    /// Only the owner may read the new file.
+    bool isPrivate = false;
 };
 
 /// Takes the content of a file piece by piece.
@@ -68,6 +70,7 @@ public:
     /// The bytes appended so far, with those that open() found.
     std::int64_t size() const { return m_size; }
 
+    void makePrivate() const { m_handle.makePrivate(); }
     /// Locks a regular file until it is closed. See isLockTaken().
     [[nodiscard]] std::error_code lock();
     /// A failed append is cut off again, as far as the system allows. With `preallocation` the file grows by that

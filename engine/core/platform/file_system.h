@@ -38,6 +38,8 @@ public:
     [[nodiscard]] std::error_code createNew(const std::string& path, const Status& model);
 
     [[nodiscard]] std::error_code status(Status& status) const;
+    /// Leaves a regular file readable only by its owner, where the file system has such permissions.
+    void makePrivate() const;
     /// Appends up to `most` bytes to `bytes`; none at the end of the file.
     [[nodiscard]] std::error_code read(std::string& bytes, std::size_t most) const;
     /// Writes all bytes, continuing after short writes.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/files/files_beside.h"
 
+#include "engine/core/files/text_encoding.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -16,7 +18,7 @@ FileReader filesBeside(const QString& zooCfg) {
             QFile file(place);
             if (!QFileInfo(place).isFile() || file.size() > kMostBytes || !file.open(QIODevice::ReadOnly)) continue;
             const QByteArray content = file.read(kMostBytes);
-            if (file.error() == QFile::NoError) return content.toStdString();
+            if (file.error() == QFile::NoError) return files::decodedText(content.toStdString(), {});
         }
         return std::nullopt;
     };

@@ -2,8 +2,8 @@
 #include "ui/features/files/lab_file.h"
 
 #include "engine/core/base/spelling.h"
+#include "engine/core/files/text_encoding.h"
 #include "engine/core/platform/error_text.h"
-#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "engine/runs/document/document.h"
 
 #include <QCoreApplication>
@@ -13,7 +13,7 @@
 
 namespace zab {
 
-std::optional<std::string> readLabFile(const QString& name, QString& problem) {
+std::optional<std::string> readLabFile(const QString& name, const QString& encoding, QString& problem) {
     const auto fail = [&](const QString& why) {
         problem = QCoreApplication::translate("zab", "Cannot read the file '%1': %2.")
                       .arg(QDir::toNativeSeparators(name), why);
@@ -31,7 +31,7 @@ std::optional<std::string> readLabFile(const QString& name, QString& problem) {
     for (bool fits = file.size() <= Document::kMostBytes; fits;) {
         const qint64 count = file.read(block.data(), std::ssize(block));
         if (count < 0) return fail(platform::asReason(file.errorString()));
-        if (count == 0) return bytes;
+        if (count == 0) return files::decodedText(std::move(bytes), encoding);
         fits = std::ssize(bytes) + count <= Document::kMostBytes;
         if (fits) bytes.append(block, 0, static_cast<std::size_t>(count));
     }
@@ -40,13 +40,32 @@ std::optional<std::string> readLabFile(const QString& name, QString& problem) {
     return std::nullopt;
 }
 
-std::optional<std::string> readTextFile(const QString& name, QString& problem) {
-    const std::optional<std::string> bytes = readLabFile(name, problem);
+std::optional<std::string> readTextFile(const QString& name, const std::optional<QString>& encoding, QString& problem) {
+    const std::optional<std::string> bytes = readLabFile(name, encoding.value_or(QString()), problem);
     if (!bytes) return std::nullopt;
-    std::string converted;
-    QByteArray text = QByteArray::fromStdString(std::string(script::asUtf8(*bytes, converted)));
+    QByteArray text = QByteArray::fromStdString(std::string(script::withoutPadding(*bytes)));
     text.replace("\r\n", "\n").replace('\r', '\n');
-    return real::fromAnyCodePage(text.toStdString());
+    for (int number = 1; const QByteArray& line : text.split('\n')) {
+        if (!line.isValidUtf8() || line.contains('\0')) {
+            problem = undecodedSentence(QDir::toNativeSeparators(name) + u':' + QString::number(number), encoding);
+            return std::nullopt;
+        }
+        ++number;
+    }
+    return text.toStdString();
+}
+
+QString undecodedSentence(const QString& place, const std::optional<QString>& encoding) {
+    if (!encoding)
+        return QCoreApplication::translate("zab", "%1: this is not UTF-8 text, so save the file as UTF-8.").arg(place);
+    if (!encoding->isEmpty())
+        return QCoreApplication::translate(
+                   "zab", "%1: this is not %2 text, so save the file as UTF-8, or name another --encoding.")
+            .arg(place, *encoding);
+    return QCoreApplication::translate("zab",
+                                       "%1: this is not UTF-8 text, so save the file as UTF-8, or name its encoding, "
+                                       "as in --encoding %2.")
+        .arg(place, files::offeredEncodings().first());
 }
 
 }  // namespace zab

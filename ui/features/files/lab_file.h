@@ -9,11 +9,13 @@
 
 namespace zab {
 
-/// Reads a whole file or pipe, where "-" is standard input. If that fails or the input exceeds Document::kMostBytes,
-/// returns nothing and puts the reason in `problem`.
-std::optional<std::string> readLabFile(const QString& name, QString& problem);
-/// Reads a text file and converts it to UTF-8 with "\n" line ends. It accepts the Unicode encodings of a .lab file, and
-/// also GBK and Windows-1252. A .lab file may not use those two, because a wrong guess would change its run.
-std::optional<std::string> readTextFile(const QString& name, QString& problem);
+/// Reads a whole file or pipe, where "-" is standard input, through a files::TextDecoder. If that fails or the input
+/// exceeds Document::kMostBytes, returns nothing and puts the reason in `problem`.
+std::optional<std::string> readLabFile(const QString& name, const QString& encoding, QString& problem);
+/// Reads a file all of whose text matters, and gives it "\n" line ends. It fails at a line that is no text. Without an
+/// `encoding`, the user has no option to name one.
+std::optional<std::string> readTextFile(const QString& name, const std::optional<QString>& encoding, QString& problem);
+/// Says that the bytes at `place` are no text in the encoding, and what to do. `encoding` is as for readTextFile().
+QString undecodedSentence(const QString& place, const std::optional<QString>& encoding);
 
 }  // namespace zab

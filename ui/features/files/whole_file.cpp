@@ -22,11 +22,11 @@ QString shownPath(const QString& path) {
                               : QCoreApplication::translate("File", "%1 (the newest copy in your downloads)").arg(name);
 }
 
-QString writeWholeFile(const QString& path, const QByteArray& bytes) {
+QString writeWholeFile(const QString& path, const QByteArray& bytes, bool isPrivate) {
     if (const QFileInfo there(path); there.exists() && !there.isFile() && !there.isDir())
         return QCoreApplication::translate("File", "It is not a regular file");
     const std::string_view content(bytes.constData(), static_cast<std::size_t>(bytes.size()));
-    const std::error_code error = files::writeFile(path.toStdString(), content);
+    const std::error_code error = files::writeFile(path.toStdString(), content, {.isPrivate = isPrivate});
     return error ? QString::fromStdString(error.message()) : QString();
 }
 

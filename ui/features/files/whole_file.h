@@ -7,8 +7,8 @@
 namespace zab {
 
 /// Returns an empty string on success, or else a short reason. Anything but a regular file, such as a pipe or a device,
-/// is never replaced.
-QString writeWholeFile(const QString& path, const QByteArray& bytes);
+/// is never replaced. Only its owner may read a file that `isPrivate`.
+QString writeWholeFile(const QString& path, const QByteArray& bytes, bool isPrivate = false);
 
 /// False in a browser, unless the user has chosen the file in a dialog for saving. Any other file becomes a download.
 bool canWriteOver(const QString& path);

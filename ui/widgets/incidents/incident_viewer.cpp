@@ -84,12 +84,14 @@ void IncidentViewer::endJob() {
     m_shell.messages.withdraw("incident");
 }
 
-bool IncidentViewer::openPaths(const QStringList& paths) {
+bool IncidentViewer::openPaths(const QStringList& paths, const QString& encoding) {
     if (std::ranges::none_of(paths, looksLikeLogs)) return false;
+    m_paths = paths;
     std::vector<std::string> names;
     for (const QString& path : paths) names.push_back(path.toStdString());
-    read(nameOfPaths(paths),
-         [names](const real::ReadProgress& progress) { return real::loadIncidentInSlices(names, progress); });
+    read(nameOfPaths(paths), [names, encoding](const real::ReadProgress& progress) {
+        return real::loadIncidentInSlices(names, progress, encoding);
+    });
     return true;
 }
 
@@ -143,6 +145,16 @@ void IncidentViewer::take(std::shared_ptr<const Opened> opened, const QString& n
     m_name = name;
     m_opened = std::move(opened);
     show();
+    offerEncodings();
+}
+
+void IncidentViewer::offerEncodings() {
+    const std::vector<real::ReadProblem>& warnings = m_opened->loaded.warnings;
+    const auto first = std::ranges::find(warnings, real::ReadProblem::Kind::Undecoded, &real::ReadProblem::kind);
+    if (first == warnings.end()) return;
+    emit m_shell.documents.encodingWanted(
+        tr("Some bytes of the logs could not be decoded, so a cause may be missed."),
+        [this, paths = m_paths](const QString& encoding) { openPaths(paths, encoding); });
 }
 
 bool IncidentViewer::hasHistory() const { return m_opened && !m_opened->loaded.incident.servers.empty(); }

@@ -38,9 +38,10 @@ private:
 
     void startJob(const QString& doing, Job::Work work);
     void endJob();
-    bool openPaths(const QStringList& paths);
+    bool openPaths(const QStringList& paths, const QString& encoding = {});
     void openPasted(const QString& text);
     void read(const QString& name, Load load, const std::string& pasted = {});
+    void offerEncodings();
     void take(std::shared_ptr<const Opened> opened, const QString& name);
     void makeRoom();
     void frameTimeline();
@@ -52,6 +53,7 @@ private:
     QDeadlineTimer m_quiet;  ///< a job that ends before this shows no progress
     std::shared_ptr<const Opened> m_opened;
     QString m_name;
+    QStringList m_paths;  ///< These were opened last.
     real::WallTime m_time = 0;
     bool m_isShown = false;
     std::optional<std::string> m_firstView;  ///< while the drawers are open only because the incident was opened

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/documents.h"
 
+#include "engine/core/base/phrases.h"
 #include "engine/core/platform/browser.h"
+#include "engine/runs/document/passwords.h"
 #include "engine/runtime/host/batch.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/share_code.h"
@@ -133,9 +135,9 @@ bool Documents::openText(const QString& text) {
     return reader != m_readers.end();
 }
 
-bool Documents::openDocument(const QString& path) {
+bool Documents::openDocument(const QString& path, const QString& encoding) {
     QString problem;
-    const std::optional<std::string> bytes = readLabFile(path, problem);
+    const std::optional<std::string> bytes = readLabFile(path, encoding, problem);
     if (!bytes) {
         emit failed(problem);
         return false;
@@ -146,6 +148,8 @@ bool Documents::openDocument(const QString& path) {
                                 info.fileName().toStdString(), filesBeside(path));
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {
         emit failed(placedSentence(error->phrase()));
+        if (error->message == Phrase(say::fileIsNotUtf8))
+            emit encodingWanted(placedSentence(error->phrase()), [this, path](const QString& other) { openDocument(path, other); });
         return false;
     }
     const Document& document = std::get<Document>(parsed);
@@ -245,7 +249,7 @@ void Documents::save(const QString& path, const std::function<void()>& then) {
         document.view = view;
         const QByteArray text = QByteArray::fromStdString(formatDocument(document));
         const QString tooLarge = tr("it would exceed 1 GB, the largest size ZabLab can open. Delete a branch and save again.");
-        if (const QString why = text.size() > Document::kMostBytes ? tooLarge : writeWholeFile(path, text); !why.isEmpty())
+        if (const QString why = text.size() > Document::kMostBytes ? tooLarge : writeWholeFile(path, text, holdsRealPassword(document)); !why.isEmpty())
             return emit failed(tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(path), why));
         remember(QFileInfo(path).absoluteFilePath());
         setSaved(QFileInfo(path).absoluteFilePath(), document.futures);

@@ -29,6 +29,8 @@ public:
         QStringList texts = {};     ///< what it says and asks, as written
     };
 
+    using OpenIn = std::function<void(const QString& encoding)>;
+
     explicit Documents(const Workbench& bench, QObject* parent = nullptr);
 
     /// The ready lessons in the order of their names.
@@ -107,9 +109,11 @@ signals:
     void failed(const QString& sentence);
     /// The file has opened, and this should be known about it; one line for each warning.
     void warned(const QString& lines);
+    /// The sentence is about bytes that are no text. `open` reads the input again, in the encoding that the user names.
+    void encodingWanted(const QString& sentence, const zab::Documents::OpenIn& open);
 
 private:
-    bool openDocument(const QString& path);
+    bool openDocument(const QString& path, const QString& encoding = {});
     static QString warningLines(const Script& script);
     static std::vector<Lesson> scriptsIn(const QString& folder);
     /// `deed` loses what is not saved.

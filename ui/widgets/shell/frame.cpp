@@ -197,13 +197,7 @@ void Frame::addPanel(PanelSpec spec) {
     m_panels.push_back(std::move(spec));
 }
 
-const PanelSpec* Frame::panel(const std::string& id) const {
-    // --panel still takes the names of the panels that have become part of these views.
-    std::string name = id;
-    if (id == "recipe" || id == "recipes") name = "locks";
-    if (id == "registries") name = "cap";
-    return findBy(m_panels, name, &PanelSpec::id);
-}
+const PanelSpec* Frame::panel(const std::string& id) const { return findBy(m_panels, id, &PanelSpec::id); }
 
 void Frame::setHome(QWidget* home) { layout()->addWidget(m_home = home); }
 

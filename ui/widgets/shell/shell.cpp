@@ -5,6 +5,7 @@
 #include "ui/features/files/whole_file.h"
 #include "ui/widgets/shell/dialog_pages.h"
 #include "ui/widgets/shell/draft_file.h"
+#include "ui/widgets/shell/encoding_offer.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -99,6 +100,8 @@ void Shell::connectDocuments() {
     connect(&documents, &Documents::viewWanted, this, [this](const std::string& view) { m_wantedView = view; });
     for (const auto signal : {&Documents::failed, &Documents::warned})
         connect(&documents, signal, this, [this](const QString& text) { messages.complain("document", text); });
+    connect(&documents, &Documents::encodingWanted, this,
+            [this](const QString& sentence, const Documents::OpenIn& open) { offerEncodings(*this, sentence, open); });
     connect(&documents, &Documents::saved, this, [this](const QString& path) {
         messages.withdraw("document");
         messages.confirm(tr("Saved as %1").arg(shownPath(path)));

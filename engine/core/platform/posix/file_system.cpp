@@ -136,6 +136,11 @@ std::error_code Handle::syncData() const {
 #endif
 }
 
+void Handle::makePrivate() const {
+    if (Status now; !status(now) && now.kind == Kind::Regular)
+        std::ignore = ::fchmod(static_cast<int>(m_native), now.permissions & S_IRWXU);
+}
+
 std::error_code Handle::syncAll() const {
 #ifdef F_FULLFSYNC  // on macOS, fsync stops at the drive's cache
     if (::fcntl(static_cast<int>(m_native), F_FULLFSYNC) == 0) return {};

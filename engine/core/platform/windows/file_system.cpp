@@ -201,6 +201,9 @@ std::error_code Handle::truncate(std::int64_t size) const {
 
 std::error_code Handle::syncData() const { return syncAll(); }
 
+// A file has the access list of its folder, and a user's own folders are private.
+void Handle::makePrivate() const {}
+
 std::error_code Handle::syncAll() const { return errorIf(!FlushFileBuffers(nativeOf(m_native))); }
 
 // Others cannot read locked bytes, so the lock is on a byte that no file reaches.

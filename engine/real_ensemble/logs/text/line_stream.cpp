@@ -2,7 +2,6 @@
 // Turns bytes, in chunks of any size, into lines.
 #include "engine/real_ensemble/logs/text/line_stream.h"
 
-#include "engine/core/base/utf8.h"
 #include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <zlib.h>
@@ -15,6 +14,8 @@ namespace {
 
 /// Text that was copied from a web page has these in place of spaces.
 constexpr std::string_view kNoBreakSpace = "\xc2\xa0";
+
+bool isText(std::string_view bytes) { return QByteArrayView(bytes.data(), std::ssize(bytes)).isValidUtf8(); }
 
 std::string withOrdinarySpaces(std::string_view line) {
     std::string plain;
@@ -36,7 +37,8 @@ struct LineStream::Gzip {
     ~Gzip() { inflateEnd(&stream); }
 };
 
-LineStream::LineStream(std::function<void(std::string_view)> onLine) : m_onLine(std::move(onLine)) {}
+LineStream::LineStream(std::function<void(std::string_view)> onLine, QString encoding)
+    : m_onLine(std::move(onLine)), m_encoding(std::move(encoding)) {}
 
 LineStream::~LineStream() = default;
 
@@ -90,41 +92,18 @@ void LineStream::unpack(std::string_view bytes) {
 
 void LineStream::decode(std::string_view bytes, bool isEnd) {
     m_bytes += static_cast<std::int64_t>(bytes.size());
-    if (m_encoding == Encoding::Undecided) {
-        const std::size_t taken = std::min(bytes.size(), 4 - m_undecoded.size());
-        m_undecoded.append(bytes.substr(0, taken));
+    if (!m_decoder) {
+        const std::size_t taken = std::min(bytes.size(), files::TextDecoder::kHeadBytes - m_head.size());
+        m_head.append(bytes.substr(0, taken));
         bytes.remove_prefix(taken);
-        if (m_undecoded.size() < 4 && !isEnd) return;
-        const std::string head = std::exchange(m_undecoded, {});
-        const auto hasZerosAt = [&](std::size_t i) {
-            return head.size() == 4 && head[i] == 0 && head[i + 2] == 0 && head[1 - i] != 0 && head[3 - i] != 0;
-        };
-        m_encoding = head.starts_with("\xff\xfe") || hasZerosAt(1)   ? Encoding::Utf16Little
-                     : head.starts_with("\xfe\xff") || hasZerosAt(0) ? Encoding::Utf16Big
-                                                                     : Encoding::Utf8;
-        m_encoding == Encoding::Utf8 ? split(head) : decodeUtf16(head);
+        if (m_head.size() < files::TextDecoder::kHeadBytes && !isEnd) return;
+        split(m_decoder.emplace(m_head, m_encoding).toUtf8(m_head));
     }
-    m_encoding == Encoding::Utf8 ? split(bytes) : decodeUtf16(bytes);
-}
-
-void LineStream::decodeUtf16(std::string_view bytes) {
-    m_undecoded.append(bytes);
-    m_decoded.clear();
-    const std::size_t high = m_encoding == Encoding::Utf16Little ? 1 : 0;
-    const auto byteAt = [&](std::size_t i) { return char32_t{static_cast<unsigned char>(m_undecoded[i])}; };
-    std::size_t at = 0;
-    for (; at + 1 < m_undecoded.size(); at += 2) {
-        const char32_t unit = byteAt(at + high) << 8 | byteAt(at + 1 - high);
-        const char32_t before = std::exchange(m_highSurrogate, unit >> 10 == 0x36 ? unit : 0);
-        if (m_highSurrogate != 0) continue;
-        const bool isPair = before != 0 && unit >> 10 == 0x37;
-        appendUtf8(m_decoded, isPair ? 0x10000 + ((before & 0x3ff) << 10 | (unit & 0x3ff)) : unit);
-    }
-    m_undecoded.erase(0, at);
-    split(m_decoded);
+    split(m_decoder->toUtf8(bytes));
 }
 
 void LineStream::split(std::string_view text) {
+    m_isChunkText = isText(text);
     m_isChunkClean = text.find('\0') == scan::kNowhere && text.find('\x1b') == scan::kNowhere;
     while (!text.empty()) {
         // logrotate's copytruncate leaves a hole of zeros in front of the first line.
@@ -153,6 +132,10 @@ void LineStream::split(std::string_view text) {
 }
 
 void LineStream::emitLine(std::string_view line) {
+    ++m_lines;
+    // The end of an overlong line may cut a character in two.
+    const bool isInDoubt = (!m_isChunkText || !m_partial.empty()) && line.size() < kLongestLine;
+    if (isInDoubt && m_firstUndecodedLine == 0 && !isText(line)) m_firstUndecodedLine = m_lines;
     scan::take(line, "\xef\xbb\xbf");
     while (line.ends_with('\r')) line.remove_suffix(1);
     if (line.find(kNoBreakSpace) == scan::kNowhere) m_onLine(line);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns bytes, in chunks of any size, into lines. Gzip and UTF-16 are detected from the content and decoded.
+// Turns bytes, in chunks of any size, into lines. Gzip is detected from the content and unpacked.
 #pragma once
+
+#include "engine/core/files/text_encoding.h"
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,7 +17,8 @@ public:
     /// The rest of a longer line is skipped.
     static constexpr std::size_t kLongestLine = std::size_t{64} * 1024;
 
-    explicit LineStream(std::function<void(std::string_view)> onLine);
+    /// `encoding` is as for files::TextDecoder.
+    explicit LineStream(std::function<void(std::string_view)> onLine, QString encoding = {});
     LineStream(const LineStream&) = delete;
     LineStream& operator=(const LineStream&) = delete;
     ~LineStream();
@@ -27,16 +31,16 @@ public:
     const std::string& damage() const { return m_damage; }
     /// Returns the number of bytes after decompression.
     std::int64_t bytes() const { return m_bytes; }
+    /// Returns the number of the first line with bytes that are no text, or 0 if there is none.
+    std::int64_t firstUndecodedLine() const { return m_firstUndecodedLine; }
 
 private:
-    enum class Encoding : std::uint8_t { Undecided, Utf8, Utf16Little, Utf16Big };
     /// A file whose first line ends in a lone carriage return may end its lines in any way.
     enum class LineEnd : std::uint8_t { Undecided, LineFeed, Any };
     struct Gzip;
 
     void unpack(std::string_view bytes);
     void decode(std::string_view bytes, bool isEnd = false);
-    void decodeUtf16(std::string_view bytes);
     void split(std::string_view text);
     void emitLine(std::string_view line);
 
@@ -44,11 +48,11 @@ private:
     std::unique_ptr<Gzip> m_gzip;
     bool m_isPlain = false;
     LineEnd m_lineEnd = LineEnd::Undecided;
-    bool m_followsReturn = false, m_isChunkClean = false;
-    Encoding m_encoding = Encoding::Undecided;
-    std::string m_magic, m_undecoded, m_decoded, m_partial, m_damage;
-    char32_t m_highSurrogate = 0;
-    std::int64_t m_bytes = 0;
+    bool m_followsReturn = false, m_isChunkClean = false, m_isChunkText = false;
+    QString m_encoding;
+    std::optional<files::TextDecoder> m_decoder;
+    std::string m_magic, m_head, m_partial, m_damage;
+    std::int64_t m_bytes = 0, m_lines = 0, m_firstUndecodedLine = 0;
 };
 
 }  // namespace zab::real

@@ -49,8 +49,9 @@ private slots:
         const std::string front = text.substr(0, 777), back = text.substr(777), hole(99, '\0');
         Prng random(1);
         for (const std::string& bytes :
-             {text, cr, "\xef\xbb\xbf" + crlf, hole + text, "\xff\xfe" + utf16Of(crlf, true), utf16Of(text, false),
-              gzipOf(text), gzipOf(front) + gzipOf(back) + hole, gzipOf(front) + back, gzipOf(utf16Of(text, true))}) {
+             {text, cr, "\xef\xbb\xbf" + crlf, hole + text, "\xff\xfe" + utf16Of(crlf, true),
+              "\xfe\xff" + utf16Of(text, false), gzipOf(text), gzipOf(front) + gzipOf(back) + hole,
+              gzipOf(front) + back, gzipOf("\xff\xfe" + utf16Of(text, true))}) {
             for (const std::int64_t most : {3, 1000, 1'000'000}) {
                 std::string lines;
                 LineStream stream([&](std::string_view line) { lines.append(line).append("\n"); });
@@ -59,7 +60,7 @@ private slots:
                     stream.feed(std::string_view(bytes).substr(at, count));
                 }
                 stream.finish();
-                QVERIFY(lines == text && stream.damage().empty());
+                QVERIFY(lines == text && stream.damage().empty() && stream.firstUndecodedLine() == 0);
             }
         }
     }

@@ -73,11 +73,6 @@ private slots:
         };
         const QString windows = QString(kBase).replace("\n", "\r\n");
         row("UTF-8 with a mark", saved(kBase, QStringConverter::Utf8));
-        row("UTF-16, little end first", saved(windows, QStringConverter::Utf16LE));
-        row("UTF-16, big end first", saved(windows, QStringConverter::Utf16BE));
-        row("UTF-16 without a mark", saved(windows, QStringConverter::Utf16LE, false));
-        row("UTF-16 without a mark, big end first", saved(kBase, QStringConverter::Utf16BE, false));
-        row("UTF-32", saved(kBase, QStringConverter::Utf32LE));
         row("CR and LF", windows.toUtf8());
         row("CR alone", QString(kBase).replace("\n", "\r").toUtf8());
         row("lines of a slide", QString(kBase).replace("\n", "\v").toUtf8());
@@ -141,9 +136,10 @@ private slots:
         row("GBK", "servers 3\nstart all\nsay \"\xc8\xd5\xb1\xbe\"\n", at("3:6"));
         row("GBK, behind another mistake", "title \xc8\xd5\xb1\xbe\nservers 3\n", at("1:7"));
         row("Windows-1252", "servers 3\ntitle \"gr\xf6\xdf\x65r\"\nstart all\n", at("2:10"));
-        row("RTF", "{\\rtf1\\ansi servers 3}", at("1:1"));
-        row("a document", QByteArray("PK\x03\x04\x14\0\0\0", 8), at("1:1"));
-        row("UTF-16 that was cut off", saved(kBase, QStringConverter::Utf16LE).chopped(1), at("17:10"));
+        constexpr const char* notPlain = "t.lab:1:1: this file is not plain text: save it as plain text with UTF-8 encoding";
+        row("RTF", "{\\rtf1\\ansi servers 3}", notPlain);
+        row("a document", QByteArray("PK\x03\x04\x14\0\0\0", 8), notPlain);
+        row("UTF-16 without a mark", saved(kBase, QStringConverter::Utf16LE, false), at("1:2"));
         row("a comma in a number", "servers 3\nrun 2,5s\n", "t.lab:2:6: numbers cannot contain commas: write 10000ms or 2.5s");
         row("a Chinese comma in a number", "servers 3\nrun 2，5s\n", "t.lab:2:6: numbers cannot contain commas: write 10000ms or 2.5s");
         row("two commands in a line", "servers 3\nstart all; run 2s\n", "t.lab:2:10: only one command is allowed per line: move the text after ';' to a new line");
