@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads the arguments of "zab serve".
+#include "app/cli/common/zab_encoding.h"
+#include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/common/zab_warnings.h"
 #include "app/cli/zab_serve.h"
@@ -161,11 +163,10 @@ private:
     void readScript(const Scenario& usual) {
         m_options.script.scenario = usual;
         if (m_script.isEmpty() || !m_problem.isEmpty()) return;
-        const std::optional<std::string> content = readLabFile(m_script, m_problem);
+        const std::optional<std::string> content = readLabFile(m_script, inputEncoding(), m_problem);
         if (!content) return;
         auto parsed = parseScript(*content, m_script.toStdString(), usual, filesBeside(m_script));
-        if (const auto* error = std::get_if<ScriptError>(&parsed))
-            return m_reader.fail(engineSentence(error->phrase()));
+        if (const auto* error = std::get_if<ScriptError>(&parsed)) return m_reader.fail(errorSentence(*error));
         m_options.script = std::get<Script>(std::move(parsed));
         const bool hasCounts =
             m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));

@@ -39,7 +39,7 @@ class Releases(Case):
 
     def test_the_kind_of_a_create_in_a_multi(self):
         rows = [(15, 0), (1, 4), (19, 0), (21, 0), (1, 5), (1, 9)]  # op code, flags
-        expected = {None: [15, 1, 15, -1, -1, -1], "3.8.0": [1, 15, 1, 1, MARSHALLING, -1], "3.8.6": [15, 15, 15, 1, MARSHALLING, MARSHALLING]}
+        expected = {None: [15, 15, 15, 1, MARSHALLING, MARSHALLING], "3.8.0": [1, 15, 1, 1, MARSHALLING, -1], "3.8.6": [15, 15, 15, 1, MARSHALLING, MARSHALLING]}
         for release, kinds in expected.items():
             client, seen = self.client(release, "extendedTypesEnabled=true"), []
             for op, flags in rows:
@@ -54,19 +54,22 @@ class Releases(Case):
 
     def test_the_watcher_types_of_3_9(self):
         check, remove, add_watch, no_watcher = 17, 18, 106, -121
-        for release, errors in (None, [0, no_watcher, 0, no_watcher]), ("3.8.6", [MARSHALLING] * 4):
+        script = self.folder() / "3.9.lab"
+        script.write_text("as in 3.9.5\n")
+        for release, words, errors in [(None, ["--script", script], [0, no_watcher, 0, no_watcher]),
+                                       (None, [], [MARSHALLING] * 4), ("3.8.6", [], [MARSHALLING] * 4)]:
             for mode, own, other in (0, 4, 5), (1, 5, 4):
-                client = self.client(release)
+                client = self.client(release, *words)
                 calls = (add_watch, mode), (check, own), (remove, other), (remove, own), (check, own)
                 seen = [raw_call(client, op, Writer().string("/a").int(kind).bytes())[0] for op, kind in calls]
                 self.assertEqual(seen, [0, *errors], release)
 
     def test_a_null_list_of_watches(self):
-        for release, error in (None, 0), ("3.8.0", MARSHALLING), ("3.8.6", MARSHALLING):
+        for release, error in (None, MARSHALLING), ("3.8.0", MARSHALLING), ("3.8.6", MARSHALLING):
             self.assertEqual(raw_call(self.client(release), 101, struct.pack(">qiii", 0, 0, -1, 0))[0], error, release)
 
     def test_what_a_client_learns_of_a_znode_that_it_may_not_read(self):
-        for release, exists, events in (None, "Ok", 0), ("3.8.0", "Ok", 0), ("3.8.3", "Ok", 1), ("3.8.6", "NoAuth", 0):
+        for release, exists, events in (None, "NoAuth", 0), ("3.8.0", "Ok", 0), ("3.8.3", "Ok", 1), ("3.8.6", "NoAuth", 0):
             client = self.client(release)
             client.call("exists", Writer().string("/secret").bool(True).bytes())
             client.send("create", Writer().string("/secret").buffer(b"").int(1).int(2).string("world").string("anyone").int(0).bytes())
@@ -76,11 +79,34 @@ class Releases(Case):
             self.assertEqual((client.read("exists", "/secret")[0], seen), (exists, events), release)
 
     def test_children_come_in_the_order_of_a_hash_set(self):
-        client = self.client("3.8.0")
-        client.create("/k")
-        for name in "a b c zookeeper lock-0000000001 lock-0000000002 lock-0000000003 Aa BB é 中 q r s".split():
-            client.create("/k/" + name)
-        self.assertEqual(client.read("children", "/k")[1], "Aa BB a b c zookeeper é 中 q r s lock-0000000001 lock-0000000003 lock-0000000002".split())
+        for release in None, "3.8.0":
+            client = self.client(release)
+            client.create("/k")
+            for name in "a b c zookeeper lock-0000000001 lock-0000000002 lock-0000000003 Aa BB é 中 q r s".split():
+                client.create("/k/" + name)
+            self.assertEqual(client.read("children", "/k")[1], "Aa BB a b c zookeeper é 中 q r s lock-0000000001 lock-0000000003 lock-0000000002".split())
+
+    def test_a_recording_keeps_the_choice_of_replies(self):
+        record = self.folder() / "record.lab"
+        with serving(None, "--record", record) as ensemble:
+            client = self.keep(Raw(ensemble.addresses[0]))
+            for path in "/k", "/k/b", "/k/q":
+                client.create(path)
+            self.assertEqual(client.read("children", "/k")[1], ["q", "b"])
+        for text, order in (record.read_text(), "q, b"), (record.read_text().replace(" strict", ""), "b, q"):
+            self.assertIn(order, zab("explain", "-", "C201", typed=text).stdout)
+
+    def test_a_recording_with_a_password_is_private(self):
+        for has_password in False, True:
+            record = self.folder() / "record.lab"
+            record.touch()
+            record.chmod(0o644)
+            with serving(None, "--record", record) as ensemble:
+                client = self.keep(Raw(ensemble.addresses[0]))
+                if has_password:
+                    raw_call(client, 100, Writer().int(0).string("digest").buffer(b"ann:secret").bytes())
+                client.create("/a")
+            self.assertEqual(("secret" in record.read_text(), record.stat().st_mode & 0o077 == 0), (has_password,) * 2)
 
     def test_a_read_only_server_opens_and_renews_no_session(self):
         record = self.folder() / "record.lab"

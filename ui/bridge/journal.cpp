@@ -66,7 +66,8 @@ struct Journal::Files {
         const QMutexLocker guard(&mutex);
         if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending)))
             return;
-        const std::error_code error = files::writeFile(stem.toStdString() + ending, text, {.syncs = false});
+        const std::error_code error =
+            files::writeFile(stem.toStdString() + ending, text, {.syncs = false, .isPrivate = true});
         if (!error) written[ending] = text, failed.erase(ending);
         else failed.insert(ending);
         isWhole = failed.empty();

@@ -40,13 +40,6 @@ std::string choiceWords(const ResultChoice& choice) {
     return words;
 }
 
-/// Returns the oldest format that has all lines of this branch.
-std::int64_t versionFor(const SavedFuture& branch) {
-    if (!branch.info.choices.empty()) return script::kDocumentVersion;
-    const bool hasUndoPoints = !branch.actions.empty() || branch.start != RunPlace();
-    return hasUndoPoints ? script::kUndoDocumentVersion : script::kFirstDocumentVersion;
-}
-
 std::string headOfBranch(const SavedFuture& future) {
     const BranchInfo& info = future.info;
     std::string out = "\nfuture " + std::to_string(info.id + 1);
@@ -87,9 +80,8 @@ std::string headOfBranch(const SavedFuture& future) {
 }  // namespace
 
 std::string formatDocument(const Document& document) {
-    std::int64_t version = script::kFirstDocumentVersion;
-    for (const SavedFuture& branch : document.futures) version = std::max(version, versionFor(branch));
-    std::string out = "version " + std::to_string(version) + "\nshown " + std::to_string(document.shown + 1);
+    std::string out =
+        "version " + std::to_string(script::kDocumentVersion) + "\nshown " + std::to_string(document.shown + 1);
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";
     for (const SavedFuture& future : document.futures) {

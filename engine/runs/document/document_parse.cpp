@@ -306,8 +306,7 @@ private:
 
 std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file,
                                                   const FileReader& readFile) {
-    std::string held;
-    const std::string_view text = script::asUtf8(bytes, held);
+    const std::string_view text = script::withoutPadding(bytes);
     const std::int64_t version = versionAtTop(text);
     if (version >= script::kFirstDocumentVersion && version <= script::kDocumentVersion) {
         auto document = DocumentReader(file).read(text);

@@ -227,7 +227,7 @@ void Gateway::greet(ClientSocket& socket, std::string_view frame) {
     ++stats.connectRequests;
     stats.revalidations += h->session ? 1 : 0;
     m_run.execute(RealOpen{client, socket.server, socket.facts.address, h->timeoutMs, h->session, h->lastZxidSeen,
-                           h->session && h->password != passwordOf(h->session), h->readOnly.value_or(false)});
+                           h->session && h->password != passwordOf(h->session), h->readOnly.value_or(false), true});
     socket.client = client;
     socket.connection = m_run.world().clients()[static_cast<std::size_t>(client.value - 1)]->client.connection();
     socket.noteHandshake(h->readOnly, !h->session, QDateTime::currentMSecsSinceEpoch());

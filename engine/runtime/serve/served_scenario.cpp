@@ -7,8 +7,7 @@ namespace zab {
 
 Scenario servedScenario(int voters, int observers) {
     std::string lines = "servers " + std::to_string(voters + observers) +
-                        "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\n"
-                        "as in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
+                        "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\n";
     if (observers > 0) lines += "observers";
     for (int i = 1; i <= observers; ++i) lines.append(" S").append(std::to_string(voters + i));
     return std::get<Script>(parseScript(lines, {})).scenario;

@@ -2,6 +2,7 @@
 #include "engine/runtime/serve/serving.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/runs/document/passwords.h"
 #include "engine/runs/document/torn_line.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/expectation.h"
@@ -319,6 +320,7 @@ void Serving::keepFiles() {
     std::vector<std::string> lines;
     for (const LoggedCommand& c : m_lab->takeCommands()) {
         if (!m_record.isOpen()) break;
+        if (holdsPassword(c.command)) m_record.makePrivate();
         lines.push_back(script::momentText(c.time, c.step, c.mark));
         lines.back().append(" ").append(formatCommand(c.command, world().config().myIds)).append("\n");
     }

@@ -97,11 +97,12 @@ bool endsInComment(std::string_view front) {
 /// Whatever was found first: where a file is no UTF-8 text outside its comments, that is what is wrong with it.
 std::optional<ScriptError> encodingProblem(std::string_view text, const std::string& file) {
     int line = 1, column = 1;
-    bool good = !script::isWordProcessor(text);
+    if (script::isWordProcessor(text)) return ScriptError{file, line, column, say::fileIsNotPlainText};
+    bool good = true;
     for (std::size_t at = 0, start = 0; good && at < text.size();) {
         std::size_t n = utf8Length(text.substr(at));
         if (n == 0 && endsInComment(text.substr(start, at - start))) n = std::min(text.find_first_of("\r\n", at), text.size()) - at;
-        good = n > 0;
+        good = n > 0 && text[at] != '\0';   // UTF-16 has zeros, and perhaps no byte order mark
         const bool ends = good && (text[at] == '\n' || (text[at] == '\r' && !text.substr(at + 1).starts_with('\n')));
         if (ends) ++line;
         if (good) column = ends ? 1 : column + 1;
@@ -194,7 +195,9 @@ Script parseBranch(const script::BranchLines& branch, bool isWholeZooCfg, std::s
     } catch (const ParseFailure& f) {
         const int line = f.line > 0 ? f.line : number;
         const bool isShared = !branch.name.empty() && line < branch.end;
-        const Phrase message = script.scenario.ensemble.myIds.in(f.message);
+        // A key that is set twice may be why a line that the user sees does not count.
+        const auto repeat = std::ranges::find_if(setup.warnings, [](const ParseFailure& warning) { return warning.message.id == PhraseId::settingIsRepeated; });
+        const Phrase message = script.scenario.ensemble.myIds.in(repeat == setup.warnings.end() ? f.message : say::mayFollowFrom(f.message, repeat->message));
         throw ParseFailure{f.column, isShared ? say::inBranch(message, nameOf(Token{Token::Kind::Word, branch.name})) : message, line};
     }
     script.title = setup.title;
@@ -228,8 +231,7 @@ Phrase ScriptError::phrase() const {
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) { return parseScript(bytes, file, {}); }
 
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile) {
-    std::string held;
-    const std::string_view whole = script::asUtf8(bytes, held);
+    const std::string_view whole = script::withoutPadding(bytes);
     try {
         const script::FileLines lines(whole, file, readFile);
         const std::vector<script::BranchLines>& branches = lines.branches();

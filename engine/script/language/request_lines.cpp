@@ -279,6 +279,7 @@ std::optional<Command> parseRealClient(LineReader& line, ClientId client) {
     if (line.acceptWord("seen")) open.seen = {takeHex(line)};
     open.wrongPassword = line.acceptWord("wrong-password");
     open.readOnly = line.acceptWord("read-only");
+    open.isStrict = line.acceptWord("strict");
     return open;
 }
 
@@ -287,7 +288,8 @@ std::string realClientText(const RealOpen& open) {
                        " timeout " + std::to_string(open.timeoutMs);
     if (open.session) text += " session 0x" + hexText(open.session.value);
     if (open.seen != Zxid()) text += " seen 0x" + hexText(open.seen.value);
-    return text + (open.wrongPassword ? " wrong-password" : "") + (open.readOnly ? " read-only" : "");
+    return text + (open.wrongPassword ? " wrong-password" : "") + (open.readOnly ? " read-only" : "") +
+           (open.isStrict ? " strict" : "");
 }
 
 std::string realClientText(const RealSend& send) {

@@ -20,9 +20,6 @@ constexpr SimTime kLongestTime = sec(1000000);
 constexpr std::int64_t kRunVersion = 2;
 /// Of a file with several runs, their marks and their votes (engine/runs/document).
 constexpr std::int64_t kDocumentVersion = 5;
-/// A document without `result` lines keeps this version, so that earlier releases can open it.
-constexpr std::int64_t kUndoDocumentVersion = 4;
-/// A document without `action` and `ready` lines keeps this version, so that earlier releases can open it.
 constexpr std::int64_t kFirstDocumentVersion = 3;
 
 /// Ignores case, as the language does.

@@ -185,7 +185,7 @@ Phrase ClientCommands::operator()(const RealOpen& c) {
     if (!isRealClient(c.client) || c.client.value > kMostClients || c.address.empty()) return say::realClientsAreNumbered(kMostOwnClients + 1, kMostClients);
     make(c.client);
     const Handshake handshake{c.seen, c.timeoutMs, c.session, c.wrongPassword ? std::string() : passwordOf(c.session), c.readOnly};
-    return onClient(c.client, [&](Client& client) { client.openReal(m_w.m_now, c.server, c.address, handshake, m_w.m_effects); });
+    return onClient(c.client, [&](Client& client) { client.openReal(m_w.m_now, c.server, c.address, handshake, c.isStrict, m_w.m_effects); });
 }
 
 Phrase ClientCommands::operator()(const RealSend& c) {

@@ -97,6 +97,7 @@ struct RealOpen {
     SessionId session{};
     Zxid seen{};
     bool wrongPassword = false, readOnly = false;
+    bool isStrict = false;   ///< See Variants::repliesAsIn(). The gateway always asks for it.
     bool operator==(const RealOpen&) const = default;
 };
 struct RealSend { ClientId client; std::int32_t xid = 0; Request request; bool operator==(const RealSend&) const = default; };

@@ -64,7 +64,7 @@ public:
 
     // A real client (client_real.cpp) is a program outside: it has no timer here, and only keeps the books of what goes through its socket.
     /// `address`: with its port. A connection that it has is closed first.
-    void openReal(SimTime now, ServerId server, const std::string& address, const Handshake& handshake, Effects& out);
+    void openReal(SimTime now, ServerId server, const std::string& address, const Handshake& handshake, bool isStrict, Effects& out);
     void sendReal(SimTime now, std::int32_t xid, Request request, Effects& out);
     void hangUp(SimTime now, Effects& out);
     bool isReal() const { return !m_address.empty(); }
@@ -230,6 +230,7 @@ private:
     bool m_isReadOnly = false;     ///< its server was, at the last connection
     bool m_hasSeenWriter = false;  ///< a server that was not: until then its session is one server's own, and no other is asked for it
     std::string m_address;         ///< of a real one
+    bool m_isStrict = false;       ///< See RealOpen::isStrict.
 };
 
 }  // namespace zab

@@ -9,8 +9,9 @@
 namespace zab {
 
 void Client::openReal(SimTime now, ServerId server, const std::string& address, const Handshake& handshake,
-                      Effects& out) {
+                      bool isStrict, Effects& out) {
     if (isLinked()) hangUp(now, out);
+    m_isStrict = isStrict;
     m_address = address;
     m_server = server;
     if (handshake.session != m_lastSession) m_lastSession = {};  // another program has its number now
@@ -34,7 +35,7 @@ void Client::sendReal(SimTime now, std::int32_t xid, Request request, Effects& o
     if (xid != kPingXid || m_state != State::Connected)
         out.noteText(EventKind::ClientRequest, request.path(), {m_session.value, xid, static_cast<std::int64_t>(op)},
                      m_server);
-    Call c{std::make_shared<ClientCallBody>(xid, std::move(request))};
+    Call c{std::make_shared<ClientCallBody>(xid, std::move(request), ErrorCode::Ok, m_isStrict)};
     if (m_state == State::Connected) writeReal(now, std::move(c), out);
     else m_outgoing.push_back(std::move(c));
 }

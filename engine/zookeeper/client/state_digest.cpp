@@ -51,7 +51,8 @@ void ClientWatches::addTo(StateDigest& d) const {
 void Client::addTo(StateDigest& d) const {
     const auto& [id, servers, addresses, only, myIds, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
                  due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, lacksPassword, pingOutstanding, retryDelay, suspended, load, traffic, done,
-                 lastCall, lastReply, lastRead, keptReplies, answered, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, address] = *this;
+                 lastCall, lastReply, lastRead, keptReplies, answered, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, address, isStrict] = *this;
+    if (isStrict) d.add(isStrict);   // so the marks of a run without it stay as they were saved
     ZAB_CHECK(recipes.empty() || d.isBrief());
     if (d.isBrief()) d.add(id, state, recipes.digest(), stopped);   // the seed and the size of the ensemble are no state
     else d.add(id, servers, state, random);

@@ -70,10 +70,10 @@ struct Multi {
     }
     /// ZooKeeper takes the kind of a create in a multi from its flags. The op code counts only since 3.8.2
     /// (ZOOKEEPER-4026), so create2 gets no Stat before. Nothing: its record does not fit its flags.
-    static std::optional<Request> asReadByRelease(const Request& part, const Variants& variants) {
+    static std::optional<Request> asReadByRelease(const Request& part, Release release) {
         const auto* asked = part.as<Create>();
         if (!asked) return part;
-        const bool keepsOp = asked->op != OpCode::CreateTtl && !variants.answersAsBefore({3, 8, 2});
+        const bool keepsOp = asked->op != OpCode::CreateTtl && release >= Release{3, 8, 2};
         const bool isKnown = asked->mode >= CreateMode::Persistent && asked->mode <= CreateMode::SequentialTtl;
         if ((hasTtl(asked->mode) && asked->op != OpCode::CreateTtl) || (keepsOp && !isKnown)) return std::nullopt;
         Create read = *asked;
@@ -81,16 +81,15 @@ struct Multi {
         return read;
     }
     TxnBody prepare(Preparing& p) const {
-        const Variants& variants = p.config.variants;
-        const auto isUnreadable = [&](const Request& part) { return !asReadByRelease(part, variants); };
+        const std::optional<Release> release = p.config.variants.repliesAsIn(p.isStrict);
+        const auto isUnreadable = [&](const Request& part) { return release && !asReadByRelease(part, *release); };
         // Since 3.8.2 such a part is found while the multi is read, and before that when its turn comes.
-        if (variants.answersAsIn >= Release{3, 8, 2} && std::ranges::any_of(parts, isUnreadable))
-            return ErrorCode::MarshallingError;
+        if (release >= Release{3, 8, 2} && std::ranges::any_of(parts, isUnreadable)) return ErrorCode::MarshallingError;
         MultiTxn txn;
         p.prep.allOrNothing([&] {
             bool isGood = true;
             for (const Request& part : parts) {
-                const auto read = isGood && variants.answersAsIn ? asReadByRelease(part, variants) : part;
+                const auto read = isGood && release ? asReadByRelease(part, *release) : part;
                 if (!read) return false;
                 txn.parts.push_back(isGood ? read->prepare(p) : ErrorCode::RuntimeInconsistency);
                 isGood = txn.parts.back().op() != OpCode::Error;

@@ -68,7 +68,7 @@ struct GetChildren {
     Reply answer(Answering& a) const {
         return readZnode(a, path, AclEntry::kRead, [&](Reply& reply, std::string_view found, const Znode&) {
             reply.children = a.tree.children(found);
-            if (a.config.variants.answersAsIn) putInHashOrder(reply.children, a.tree, found);
+            if (a.release()) putInHashOrder(reply.children, a.tree, found);
             if (op == OpCode::GetChildren) reply.stat = {};
             if (watch) a.leaveWatch(WatchKind::Child, path, OpCode::GetChildren);
         });
@@ -114,6 +114,7 @@ struct GetEphemerals {
         Reply reply;
         reply.children = a.tree.ephemeralsOf(a.session);
         std::erase_if(reply.children, [this](const std::string& owned) { return !owned.starts_with(path); });
+        if (a.isStrict) putEphemeralsInHashOrder(reply.children, a.tree);
         return reply;
     }
 };

@@ -23,6 +23,7 @@ struct Preparing {
     const AuthIds& ids;  ///< of whoever asks
     Effects& out;
     const Replica* leader = nullptr;  ///< for a reconfig
+    bool isStrict = false;            ///< See Variants::repliesAsIn().
 
     bool isExpired() const { return prep.isExpired(tree, stamp.session); }
     Prep::Future futureOf(const PathRef& ref) const { return prep.futureOf(tree, ref); }
@@ -55,8 +56,9 @@ struct Applying {
 /// FinalRequestProcessor, for one connection.
 class Answering {
 public:
-    Answering(const EnsembleConfig& config, const DataTree& tree, WatchTable& watches, SessionId session, Zxid applied)
-        : config(config), tree(tree), watches(watches), session(session), applied(applied) {}
+    Answering(const EnsembleConfig& config, const DataTree& tree, WatchTable& watches, SessionId session, Zxid applied,
+              bool isStrict = false)
+        : config(config), tree(tree), watches(watches), session(session), applied(applied), isStrict(isStrict) {}
     virtual ~Answering() = default;
 
     virtual const AuthIds& ids() const = 0;
@@ -65,8 +67,11 @@ public:
     virtual void noteWatch(const std::string& path, OpCode op) = 0;         ///< for the trace, as the next one
     virtual void decided(RuleId rule, std::array<std::int64_t, 6> operands, std::string text = {}) = 0;
 
+    std::optional<Release> release() const { return config.variants.repliesAsIn(isStrict); }
+    /// Every release of 3.8 has that defect, so a strict request meets it unless the run names its own release.
     WatchModes watchModes() const {
-        return config.variants.has(Defect::Zk4466) ? WatchModes::NewestOnly : WatchModes::Together;
+        const bool replaces = config.variants.has(Defect::Zk4466) || (isStrict && !config.variants.release);
+        return replaces ? WatchModes::NewestOnly : WatchModes::Together;
     }
     /// The connection is the watcher (§7.1).
     void leaveWatch(WatchKind kind, const std::string& path, OpCode op) {
@@ -78,7 +83,8 @@ public:
     const DataTree& tree;
     WatchTable& watches;
     const SessionId session;
-    const Zxid applied;  ///< the server's newest
+    const Zxid applied;   ///< the server's newest
+    const bool isStrict;  ///< See Variants::repliesAsIn().
 };
 
 namespace ops {

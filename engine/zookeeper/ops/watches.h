@@ -50,7 +50,9 @@ struct RemoveWatches {
     }
     Reply answer(Answering& a) const {
         const bool isOf38 = type == WatcherType::Children || type == WatcherType::Data || type == WatcherType::Any;
-        const bool isOf39 = persistentMode() && !a.config.variants.answersAsBefore({3, 9, 0});
+        const Variants& variants = a.config.variants;
+        const bool runs39 = !variants.answersAsIn && variants.release >= Release{3, 9, 0};
+        const bool isOf39 = persistentMode() && (!a.release() || runs39);
         if (!isOf38 && !isOf39) return ErrorCode::MarshallingError;
         const bool removes = op == OpCode::RemoveWatches;
         if (!(removes ? remove(a) : check(a))) {
@@ -94,7 +96,7 @@ struct SetWatches {
     }
     /// ZooKeeper fails at a list that is null, and keeps the watches of those before it.
     Reply answer(Answering& a) const {
-        if (firstNull < 0 || !a.config.variants.answersAsIn) return setAgain(a);
+        if (firstNull < 0 || !a.release()) return setAgain(a);
         SetWatches before = *this;
         for (auto i = static_cast<std::size_t>(firstNull); i < 5; ++i) inOrder(before.lists)[i]->clear();
         before.setAgain(a);

@@ -10,8 +10,8 @@ namespace zab {
 
 class Server::Step::Asker final : public Answering {
 public:
-    Asker(Step& step, Connection& c)
-        : Answering(step.m_config, step.m_s.m_tree, step.m_s.m_watches, c.session, step.m_applied),
+    Asker(Step& step, Connection& c, bool isStrict)
+        : Answering(step.m_config, step.m_s.m_tree, step.m_s.m_watches, c.session, step.m_applied, isStrict),
           m_step(step),
           m_c(c) {}
 
@@ -38,9 +38,9 @@ private:
     Connection& m_c;
 };
 
-Reply Server::Step::answerOf(Connection& c, const Request& request) {
-    Asker asker(*this, c);
-    Reply r = request.answer(asker);
+Reply Server::Step::answerOf(Connection& c, const ClientCallBody& call) {
+    Asker asker(*this, c, call.isStrict);
+    Reply r = call.request.answer(asker);
     r.zxid = m_applied;
     return r;
 }
@@ -52,12 +52,12 @@ void Server::Step::answerRead(Connection& c, const ClientCallBody& body) {
     }
     if (body.xid == kPingXid && body.request.op() == OpCode::Ping)
         return m_out.send(c.client, c.id, ClientPacket{MessageType::ClientPing, nullptr});
-    reply(c, body, body.injectedError == ErrorCode::Ok ? answerOf(c, body.request) : Reply(body.injectedError));
+    reply(c, body, body.injectedError == ErrorCode::Ok ? answerOf(c, body) : Reply(body.injectedError));
 }
 
 // ZooKeeperServer.processPacket: it waits for nothing, and so its reply says nothing of the tree.
 void Server::Step::answerAtOnce(Connection& c, const ClientCallBody& body) {
-    Reply r = answerOf(c, body.request);
+    Reply r = answerOf(c, body);
     const bool isAuth = body.request.op() == OpCode::Auth || body.request.op() == OpCode::Sasl,
                fails = r.error != ErrorCode::Ok;
     r.zxid = {isAuth ? 0 : -1};

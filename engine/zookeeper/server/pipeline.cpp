@@ -59,7 +59,7 @@ void Server::Step::propose(Waiting request, ServerId owner, const std::shared_pt
     const SessionId session = request.session;
     const std::shared_ptr<const ClientCallBody> call = request.call;
     enter(std::move(request));   // whoever sent it: what the session asks of the leader itself waits behind it (ProposalRequestProcessor)
-    Preparing preparing{m_config, m_s.m_tree, m_s.m_prep, {m_s.m_replica.nextZxid(m_config), session, clockMs()}, ids ? *ids : nobody, m_out, &m_s.m_replica};
+    Preparing preparing{m_config, m_s.m_tree, m_s.m_prep, {m_s.m_replica.nextZxid(m_config), session, clockMs()}, ids ? *ids : nobody, m_out, &m_s.m_replica, call->isStrict};
     const auto tracked = m_s.m_tracked.find(session);
     const bool hasMoved = tracked != m_s.m_tracked.end() && tracked->second.owner && tracked->second.owner != owner;
     TxnBody body = hasMoved ? ErrorCode::SessionMoved : call->request.prepare(preparing);
@@ -101,7 +101,7 @@ void Server::Step::completed(SessionId session, std::int32_t xid, Reply* r) {
     const Waiting own = takeFinished(session, xid);
     if (!own.call) return;
     const bool isLost = r && r->error == ErrorCode::Ok && own.call->request.op() == OpCode::Check;   // ZooKeeper fails to write its empty Stat
-    if (Connection* c = isLost ? nullptr : askedBy(own)) reply(*c, *own.call, r ? std::move(*r) : answerOf(*c, own.call->request));
+    if (Connection* c = isLost ? nullptr : askedBy(own)) reply(*c, *own.call, r ? std::move(*r) : answerOf(*c, *own.call));
     release(session);
 }
 

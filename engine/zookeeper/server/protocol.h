@@ -25,9 +25,10 @@ struct ConnectResponse final : Opaque {
     void addTo(StateDigest& d) const override;
 };
 struct ClientCallBody final : Opaque {
-    ClientCallBody(std::int32_t x, Request r, ErrorCode e = ErrorCode::Ok) : xid(x), injectedError(e), request(std::move(r)) {}
+    ClientCallBody(std::int32_t x, Request r, ErrorCode e = ErrorCode::Ok, bool strict = false) : xid(x), injectedError(e), isStrict(strict), request(std::move(r)) {}
     const std::int32_t xid;
     const ErrorCode injectedError;   ///< not on the wire: a fault makes the server reply with it, in order, and do nothing else
+    const bool isStrict;             ///< not on the wire: see Variants::repliesAsIn()
     const Request request;
     void addTo(StateDigest& d) const override;
 };

@@ -104,7 +104,7 @@ private:
     void answerRead(Connection& c, const ClientCallBody& body);
     void answerAtOnce(Connection& c, const ClientCallBody& body);
     void refuseWrite(Connection& c, const ClientCallBody& body);   ///< while it is read-only
-    Reply answerOf(Connection& c, const Request& request);
+    Reply answerOf(Connection& c, const ClientCallBody& call);
     void fire(Connection& c, WatchEventType type, const std::string& path, RuleId rule);
     void reply(Connection& c, const ClientCallBody& body, Reply r);
     void fireWatches(const TreeChanges& changes);

@@ -15,6 +15,23 @@ bool enough(int part, int whole, bool half) { return half ? part * 2 >= whole : 
 int least(int whole, bool half) { return half ? (whole + 1) / 2 : whole / 2 + 1; }
 bool halfIsEnough(const EnsembleConfig& config) { return !config.variants.holds(Seal::QuorumMajority); }
 
+QuorumTerms termsOf(const EnsembleConfig& config, ServerSet set, bool half) {
+    std::map<int, GroupWeight> groups;
+    for (const MemberConfig& m : config.members) {
+        if (!m.votes() || m.weight == 0) continue;   // groups of weight 0 are not counted
+        GroupWeight& g = groups[m.group];
+        g.total += m.weight;
+        if (set.has(m.id)) g.inSet += m.weight;
+    }
+    QuorumTerms terms{groups.size() == 1};
+    for (const auto& [id, g] : groups)
+        if (enough(g.inSet, g.total, half)) terms.groups.push_back(id);
+    terms.has = terms.isByWeight ? groups.begin()->second.inSet : static_cast<int>(terms.groups.size());
+    terms.all = terms.isByWeight ? groups.begin()->second.total : static_cast<int>(groups.size());
+    terms.needed = least(terms.all, half);
+    return terms;
+}
+
 bool wins(const EnsembleConfig& config, ServerSet set, bool half) {
     if (!hierarchical(config)) {
         int voters = 0;
@@ -26,21 +43,8 @@ bool wins(const EnsembleConfig& config, ServerSet set, bool half) {
         }
         return enough(have, voters, half);
     }
-    std::map<int, GroupWeight> groups;
-    for (const MemberConfig& m : config.members) {
-        if (!m.votes()) continue;
-        GroupWeight& g = groups[m.group];
-        g.total += m.weight;
-        if (set.has(m.id)) g.inSet += m.weight;
-    }
-    int counted = 0;
-    int won = 0;
-    for (const auto& [id, g] : groups) {
-        if (g.total == 0) continue;   // groups of weight 0 are not counted
-        ++counted;
-        won += enough(g.inSet, g.total, half) ? 1 : 0;
-    }
-    return enough(won, counted, half);
+    const QuorumTerms terms = termsOf(config, set, half);
+    return enough(terms.has, terms.all, half);
 }
 
 }  // namespace
@@ -59,6 +63,8 @@ ServerSet votersOf(const EnsembleConfig& config, ServerSet set) {
 
 bool isMajority(const EnsembleConfig& config, ServerSet set) { return wins(config, set, false); }
 bool isQuorum(const EnsembleConfig& config, ServerSet set) { return wins(config, set, halfIsEnough(config)); }
+
+QuorumTerms quorumTermsOf(const EnsembleConfig& config, ServerSet set) { return termsOf(config, set, halfIsEnough(config)); }
 
 int quorumSize(const EnsembleConfig& config, ServerSet have) {
     const bool half = halfIsEnough(config);

@@ -48,6 +48,14 @@ int quorumSize(const EnsembleConfig& config, ServerSet have = {});
 /// The members of `set` that vote.
 ServerSet votersOf(const EnsembleConfig& config, ServerSet set);
 
+/// Where `hierarchical`: how far a set is from a quorum, in groups, or by weight if only one group counts.
+struct QuorumTerms {
+    bool isByWeight = false;
+    int has = 0, needed = 0, all = 0;
+    std::vector<int> groups = {};   ///< those in which the set has a majority by weight
+};
+QuorumTerms quorumTermsOf(const EnsembleConfig& config, ServerSet set);
+
 struct AckTally {
     int counted = 0, needed = 0;
 };

@@ -103,6 +103,9 @@ struct Variants {
     bool has(Defect d) const { return defects.has(d); }
 
     bool answersAsBefore(Release r) const { return answersAsIn && *answersAsIn < r; }
+    /// The release whose replies a request gets. A lenient reply could hide a real client's bug, so its requests are strict, and
+    /// get those of the newest served release. Lessons are easier to follow without that, for example with sorted children.
+    std::optional<Release> repliesAsIn(bool isStrict) const { return answersAsIn || !isStrict ? answersAsIn : Release{3, 8, 6}; }
     /// Both the defects and the replies of a served release.
     void playRelease(Release r);
 
