@@ -3,6 +3,7 @@
 
 #include "app/cli/common/zab_options.h"
 #include "app/testing/assignments/assignment.h"
+#include "app/testing/assignments/grading.h"
 #include "engine/core/platform/console.h"
 #include "ui/words/text/language.h"
 
@@ -71,6 +72,7 @@ int runAssignmentCommand(const QStringList& words, Language& texts) {
     if (!problem.isEmpty()) return badInput(problem);
     texts.use(options.language);
     if (options.action == u"grade") return gradeAssignment(options);
+    if (options.action == QLatin1String(kSweepAction)) return sweepForSandbox(options);
     AssignmentFiles files(options);
     if (options.action == u"list") return files.list();
     const std::optional<Assignment> assignment = Assignment::open(options.operands.first(), problem);

@@ -12,8 +12,9 @@ struct AssignmentOptions {
     QString action;
     QStringList operands;
     QString assignment, csvFile, python, language;
-    bool startsInJava = false;
+    bool startsInJava = false, usesSandbox = true;
     SweepOptions sweep;
+    QStringList sweepWords;   ///< These options were given, and "zab test" has them too.
     QStringList repeatWords;  ///< The command that repeats a single run needs these options too.
 };
 
@@ -21,5 +22,6 @@ AssignmentOptions parseAssignmentOptions(const QStringList& words, QString& prob
 QString assignmentHelp();
 int runAssignmentCommand(const QStringList& words, Language& texts);
 int gradeAssignment(const AssignmentOptions& options);
+int sweepForSandbox(const AssignmentOptions& options);
 
 }  // namespace zab

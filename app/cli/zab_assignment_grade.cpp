@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab assignment grade: a report for a student, or a table for a lecturer.
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_options.h"
 #include "app/cli/zab_assignment.h"
 #include "app/testing/assignments/grade_table.h"
+#include "app/testing/assignments/sweep_report.h"
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/signals.h"
@@ -17,8 +19,6 @@
 namespace zab {
 namespace {
 
-constexpr int kGradingIncomplete = 3;
-
 class GradeCommand {
     Q_DECLARE_TR_FUNCTIONS(zab)
 public:
@@ -30,10 +30,10 @@ public:
         for (const QString& path : m_options.operands.isEmpty() ? QStringList{"."} : m_options.operands) {
             if (m_options.operands.size() > 1) line(path + u':');
             const int one = gradeSolution(path);
-            if (one == kGradingIncomplete) isIncomplete = true;
+            if (one == kIncomplete) isIncomplete = true;
             else code = std::max(code, one);
         }
-        return code == kAllGood && isIncomplete ? kGradingIncomplete : code;
+        return code == kAllGood && isIncomplete ? kIncomplete : code;
     }
 
     int gradeClass() {
@@ -45,6 +45,10 @@ public:
         const std::optional<Assignment> assignment = Assignment::open(m_options.assignment, m_problem);
         AssignmentGrader grader;
         if (!assignment || !prepare(grader, *assignment)) return badInput(m_problem);
+        if (m_options.usesSandbox)
+            m_problem = grader.useSandbox(m_options.sweepWords + QStringList{"--lang", m_options.language},
+                                          {folder, m_options.csvFile, m_options.sweep.outFolder});
+        if (!m_problem.isEmpty()) return badInput(m_problem);
         const std::vector<Submission> submissions = grader.submissionsAt(folder, HandedInBy::Class, m_problem);
         platform::endIfInterrupted();
         if (submissions.empty()) return badInput(m_problem);
@@ -67,6 +71,7 @@ public:
                 line("  " + grade.sweep.problem);
                 for (const SweepFailure& failure : grade.sweep.failures) line("  " + failure.sentence);
             }
+            if (const QString note = grade.timingNote(); !note.isEmpty()) line("  " + note);
             if (!save(grades)) return badInput(m_problem);
         }
         line(tr("The grades are in %1.").arg(m_options.csvFile));
@@ -86,12 +91,13 @@ private:
                        .arg(sampled)
                 << '\n';
         // A table's exit code says whether the work is done, not who passed.
-        return notGraded + sampled > 0 ? kGradingIncomplete : kAllGood;
+        return notGraded + sampled > 0 ? kIncomplete : kAllGood;
     }
 
     bool prepare(AssignmentGrader& grader, const Assignment& assignment) {
         if (m_python.isEmpty()) m_python = findPythonWithKazoo(m_options.python, m_problem);
-        if (!m_python.isEmpty()) m_problem = grader.prepare(assignment, m_python, m_options.language, m_options.sweep);
+        if (!m_python.isEmpty())
+            m_problem = grader.prepare(assignment, m_python, m_options.language, inputEncoding(), m_options.sweep);
         return m_problem.isEmpty();
     }
 
@@ -154,12 +160,15 @@ private:
         const Grade grade = grader.grade(submission, records, showProgress);
         platform::endIfInterrupted();
         for (const SweepFailure& failure : grade.sweep.failures) printFailure(failure, path);
+        if (const QString note = grade.timingNote(); !note.isEmpty()) line(note);
         return printVerdict(grade);
     }
 
     void printFailure(const SweepFailure& failure, const QString& path) const {
         constexpr qsizetype kMostLines = 20, kMostColumns = 200;
         line(failure.sentence);
+        if (failure.isSporadic)
+            line("  " + tr("The same fault did not make it fail a second time, so timing matters too."));
         if (!failure.fault || failure.reason.isEmpty() || m_options.sweep.only) {
             QStringList lines = QString(failure.output).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
             lines.removeIf([](const QString& one) { return one.startsWith(QLatin1String("FAIL: ")); });
@@ -187,7 +196,7 @@ private:
         else
             line(
                 tr("Not passed. Runs that failed: %1 of %2.").arg(grade.runs() - grade.passedRuns()).arg(grade.runs()));
-        if (grade.verdict == Grade::Status::Sampled) return kGradingIncomplete;
+        if (grade.verdict == Grade::Status::Sampled) return kIncomplete;
         return grade.verdict == Grade::Status::Failed ? kExpectationFailed : kAllGood;
     }
 
@@ -203,6 +212,16 @@ int gradeAssignment(const AssignmentOptions& options) {
     platform::deferSignals();
     GradeCommand command(options);
     return options.csvFile.isEmpty() ? command.gradeSolutions() : command.gradeClass();
+}
+
+int sweepForSandbox(const AssignmentOptions& options) {
+    platform::raiseDescriptorLimit();
+    platform::deferSignals();
+    const bool isBuiltIn = options.operands.value(1) == u"built-in";
+    platform::print(
+        stdout,
+        reportOf(sweepGrader(options.sweep, options.python, options.operands.value(0), isBuiltIn)).toStdString());
+    return kAllGood;
 }
 
 }  // namespace zab

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command line of "zab assignment".
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_assignment.h"
 #include "app/cli/zab_test.h"
+#include "app/testing/assignments/grading.h"
 #include "ui/words/text/language.h"
 
 #include <QCoreApplication>
@@ -21,11 +23,12 @@ public:
     AssignmentOptions read() {
         m_options.language = Language::ofSystem();
         m_options.python = qEnvironmentVariable("ZAB_PYTHON");
+        m_options.repeatWords = encodingWords();
         readWords(syntax(), m_reader, *this);
         if (!m_options.operands.isEmpty()) m_options.action = m_options.operands.takeFirst();
         if (m_options.startsInJava && m_options.action != u"start")
             m_reader.fail(tr("--java works only with 'zab assignment start'. Grading finds the language by itself."));
-        if (m_options.action == u"grade") checkGrading();
+        if (m_options.action == u"grade" || m_options.action == QLatin1String(kSweepAction)) checkGrading();
         else checkOtherAction();
         return std::move(m_options);
     }
@@ -52,7 +55,8 @@ private:
         const QString& table = m_options.csvFile;
         const QString records = table.isEmpty() ? "records" : table.chopped(std::ssize(".csv") - 1) + "-records";
         const QStringList defaults{"--jobs", jobs, "--timeout", "60s", "--budget", "5m", "--out", records};
-        m_options.sweep = parseTestOptions(defaults + m_sweepWords + QStringList{"--", "grader"}, m_problem).sweep;
+        m_options.sweep =
+            parseTestOptions(defaults + m_options.sweepWords + QStringList{"--", "grader"}, m_problem).sweep;
     }
 
     QString gradingValue() {
@@ -63,7 +67,7 @@ private:
         m_options.repeatWords << m_reader.word() << value;
         return value;
     }
-    void forSweep() { m_sweepWords << QStringList{m_reader.word(), gradingValue()}; }
+    void forSweep() { m_options.sweepWords << QStringList{m_reader.word(), gradingValue()}; }
     void csv() {
         m_options.csvFile = gradingValue();
         if (!m_options.csvFile.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive))
@@ -77,7 +81,6 @@ private:
     WordReader m_reader;
     QString& m_problem;
     AssignmentOptions m_options;
-    QStringList m_sweepWords;  ///< for the options that "zab test" has too
     QString m_gradingOption;
 };
 
@@ -105,6 +108,9 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
                 {"--csv", "OUT",
                  QT_TRANSLATE_NOOP("zab", "Grade each submission in the folder or archive PATH into a table"),
                  [](auto& o, auto&) { o.csv(); }},
+                {"--no-sandbox", "",
+                 QT_TRANSLATE_NOOP("zab", "Grade a class without bubblewrap, and so with your own rights"),
+                 [](auto& o, auto& in) { o.m_gradingOption = in.word(), o.m_options.usesSandbox = false; }},
                 {"--python", "PROGRAM",
                  QT_TRANSLATE_NOOP("zab", "The Python to use (default: ZAB_PYTHON, or the first with kazoo)"),
                  [](auto& o, auto&) { o.m_options.python = o.repeated(o.gradingValue()); }},
@@ -119,9 +125,9 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
             },
         .operand = [](auto& o, auto& in) { o.m_options.operands << in.word(); },
         .notes = QT_TRANSLATE_NOOP("zab",
-                                   "Grading runs the solution's code with your rights. Exit code: 0 if it passes or\n"
-                                   "the table is complete, 1 if it fails, 3 if the grading is incomplete.\n"
-                                   "See docs/assignments.md for more."),
+                                   "With --csv, each submission runs in a sandbox, and otherwise with your rights.\n"
+                                   "Exit code: 0 if it passes or the table is complete, 1 if it fails, 3 if the\n"
+                                   "grading is incomplete. See docs/assignments.md for more."),
     };
     return syntax;
 }

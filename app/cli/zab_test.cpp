@@ -211,7 +211,7 @@ int testProgram(const QStringList& words, Language& texts) {
     platform::endIfInterrupted();
     if (!result.problem.isEmpty()) return badInput(result.problem);
     if (!result.failures.empty()) return result.failsWithoutFault() ? kBadInput : kExpectationFailed;
-    return kAllGood;
+    return result.skipped > 0 ? kIncomplete : kAllGood;
 }
 
 }  // namespace zab

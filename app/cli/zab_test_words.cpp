@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads the arguments of "zab test".
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_test.h"
@@ -69,7 +70,8 @@ private:
     void setup() {
         const QString path = repeatedValue();
         if (!m_problem.isEmpty()) return;
-        for (SetupCommand& command : readSetupFile(path, m_problem))
+        m_options.repeatWords << encodingWords();
+        for (SetupCommand& command : readSetupFile(path, inputEncoding(), m_problem))
             m_options.sweep.setup.push_back(std::move(command));
     }
     void language() { checkLanguage(repeatedValue(), m_reader); }
@@ -189,7 +191,8 @@ const Syntax<TestWords>& TestWords::syntax() {
         .operand = [](auto& o, auto&) { o.failForCommand(); },
         .notes = QT_TRANSLATE_NOOP("zab",
                                    "Exit code: 0 if COMMAND always passes, 1 if a fault makes it fail or hang,\n"
-                                   "2 if it fails without any fault. See docs/testing-programs.md for more."),
+                                   "2 if it fails without any fault, 3 if the budget left faults untried.\n"
+                                   "See docs/testing-programs.md for more."),
     };
     return syntax;
 }

@@ -2,6 +2,7 @@
 """Shows folders and archives as one tree. It writes nothing, so a name in an archive never becomes a path on disk."""
 from __future__ import annotations
 
+import codecs
 import contextlib
 import functools
 import io
@@ -26,12 +27,31 @@ class Trouble(Exception):
     """Why there is nothing to grade: a kind that submissions.cpp puts into words, and its details."""
 
 
-def decoded(data: bytes, western: str = "latin-1") -> str:
-    """UTF-8, GBK, or a Western encoding. A lone accented letter plus the next letter would also be valid GBK."""
-    for encoding in ["utf-8", "gb18030"] if re.search(rb"[\x80-\xff]{2}", data) else []:
-        with contextlib.suppress(UnicodeError):
-            return data.decode(encoding)
-    return data.decode(western)
+UNDECODED = "\ufffd"
+
+
+class Encoding:
+    """Students use different systems, so the name from --encoding applies to whatever is not UTF-8."""
+
+    name = "utf-8"
+
+
+def decoded(data: bytes) -> str:
+    """Bytes that are no text become UNDECODED."""
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return data.decode("utf-16", "replace")
+    try:
+        return data.decode("utf-8-sig")
+    except UnicodeError:
+        return data.decode("utf-8-sig" if data.startswith(codecs.BOM_UTF8) else Encoding.name, "replace")
+
+
+def require_decoded(entry: Entry, text: str, tokens: re.Pattern[str]) -> None:
+    """Only a comment may have bytes that are no text. `tokens` finds comments, as its group 1, and literals."""
+    if UNDECODED in text:
+        code = tokens.sub(lambda token: token[0].replace(UNDECODED, " ") if token[1] else token[0], text)
+        if UNDECODED in code:
+            raise Trouble("undecoded", f"{entry.shown}:{len(code[:code.index(UNDECODED) + 1].splitlines())}")
 
 
 @dataclass(eq=False)
@@ -113,10 +133,11 @@ class Entry:
         file.seek(0)
         if is_zip:
             archive = zipfile.ZipFile(file)
+            # One program has written all names, so they are one text. Python has read them as code page 437.
+            unmarked = [one.filename for one in archive.infolist() if not one.flag_bits & _ZIP_NAME_IS_UTF8]
+            names = iter(decoded("\0".join(unmarked).encode("cp437")).split("\0"))
             for info in archive.infolist():
-                name = info.orig_filename
-                if not info.flag_bits & _ZIP_NAME_IS_UTF8:
-                    name = decoded(name.encode("cp437"), "cp437")
+                name = info.filename if info.flag_bits & _ZIP_NAME_IS_UTF8 else next(names)
                 yield name, functools.partial(archive.open, info)
             return
         tar = tarfile.open(fileobj=file, encoding="utf-8")
@@ -124,7 +145,9 @@ class Entry:
             if member.offset_data + member.size > _LARGEST_TAR:
                 raise Trouble("large", self.shown, str(_LARGEST_TAR // MEGABYTE))
             name = decoded(member.name.encode("utf-8", "surrogateescape"))
-            yield name + "/" * member.isdir(), functools.partial(tar.extractfile, member)
+            # A link could lead to another student's file.
+            yield name + "/" * member.isdir(), (lambda: None) if member.issym() else functools.partial(
+                tar.extractfile, member)
 
 
 class File(NamedTuple):

@@ -27,6 +27,7 @@ _OTHER_JARS = re.compile(r"(zookeeper-jute|slf4j-api|netty|metrics-core|snappy|c
 _SHORT_LIVED = ["-XX:+IgnoreUnrecognizedVMOptions", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
                 "-Xshare:auto", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"]
 _CLIENT = ["-Xmx256m", "-Dzookeeper.sasl.client=false", "-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ZabSocket"]
+_PROVIDER = "ZabLoggerProvider"
 _PATIENCE = 120  # seconds
 
 
@@ -93,11 +94,17 @@ def build_contender(javac: str, java: str, jars: list[str]) -> list[str]:
     if note.exists():
         return list(json.loads(note.read_text()))
     start, path = [java, *_SHORT_LIVED, *_CLIENT], ["-cp", os.pathsep.join([str(jar), *jars])]
-    code, output = compile_in(_HERE, [one.name for one in _HERE.glob("*.java")], classes, javac, jars)
+    sources = [one.name for one in _HERE.glob("*.java")]
+    code, output = compile_in(_HERE, sources, classes, javac, jars)
+    has_provider = not code
+    if not has_provider:  # SLF4J 1.7 lacks the provider's interface
+        code, output = compile_in(_HERE, [one for one in sources if one != _PROVIDER + ".java"], classes, javac, jars)
     if not code:
         with zipfile.ZipFile(jar, "w") as packed:  # Java archives only the classes that come from jars
             for file in classes.rglob("*.class"):
                 packed.write(file, file.relative_to(classes).as_posix())
+            if has_provider:
+                packed.writestr("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", "zablab." + _PROVIDER)
         # From Java 13 on, an archive of the loaded classes halves the time that each contender takes to start.
         code, output = run([*start, f"-XX:ArchiveClassesAtExit={archive}", *path, "zablab.ZabWarmUp"], _HERE)
         if code:

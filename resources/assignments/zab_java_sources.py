@@ -2,31 +2,25 @@
 """Finds the solution among a submission's Java files, and lays them out as the compiler wants them."""
 from __future__ import annotations
 
-import codecs
 import contextlib
 import functools
 import re
-import tempfile
 from pathlib import Path
 
-from zab_handed_in import MEGABYTE, Entry, File, Trouble, decoded
+from zab_handed_in import MEGABYTE, Entry, File, Trouble, decoded, require_decoded
 
 JAVA = re.compile(r"\.java(\.txt)?$", re.I)  # Notepad adds .txt
 SOURCE_FOLDER = "zab-sources"  # no package can have this name
 
 _MOST_CODE = 16 * MEGABYTE
 _MOST_STAGED = 64 * MEGABYTE
-_NOT_CODE = re.compile(r'//[^\n]*|/\*.*?(?:\*/|\Z)|""".*?"""|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.S)
+_NOT_CODE = re.compile(r'(//[^\n]*|/\*.*?(?:\*/|\Z))|""".*?"""|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.S)
 _TYPE_OR_BRACE = re.compile(r"[{}]|\b(public\s+(?:\w+\s+){0,3}?@?)?(?:class|interface|enum|record)\s+(\w+)")
 _TEST = re.compile(r"Test[A-Z].*|.*Tests?|(package|module)-info")
 
 
 def _text(entry: Entry) -> str:
-    data = entry.read(_MOST_CODE)
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return data.decode("utf-16", "replace")
-    # By line, because a pasted comment may differ from the rest.
-    return "".join(map(decoded, re.sub(b"^" + codecs.BOM_UTF8, b"", data).splitlines(True)))
+    return decoded(entry.read(_MOST_CODE))
 
 
 @functools.lru_cache(maxsize=32)
@@ -82,9 +76,9 @@ def candidates(files: list[File], wanted: str) -> list[File]:
     return [one for one in code if not _TEST.fullmatch(JAVA.sub("", one.entry.name))] or code
 
 
-def staged(top: Entry, solution: File, files: list[File], wanted: str, scratch: str) -> Path:
+def staged(top: Entry, solution: File, files: list[File], wanted: str, copy: Path) -> Path:
     """Writes the Java files in UTF-8, each under its package and class. Returns the path of the solution's."""
-    folder = Path(tempfile.mkdtemp(dir=scratch), SOURCE_FOLDER)
+    folder = copy / SOURCE_FOLDER
     stem, types = Path(wanted).stem, _types(solution.entry)
     main = _place(solution.entry, stem if stem in types or not types else types[0])
     written = {main: solution}
@@ -96,7 +90,10 @@ def staged(top: Entry, solution: File, files: list[File], wanted: str, scratch: 
                 raise Trouble("versions", first.entry.shown, file.entry.shown)
     size = 0
     for place, file in written.items():
-        data = _text(file.entry).encode("utf-8", "replace")
+        text = _text(file.entry)
+        if file is solution or _uses(solution.entry, file.entry):
+            require_decoded(file.entry, text, _NOT_CODE)
+        data = text.encode("utf-8", "replace")
         if (size := size + len(data)) > _MOST_STAGED:
             raise Trouble("large", top.shown, str(_MOST_STAGED // MEGABYTE))
         (folder / place).parent.mkdir(parents=True, exist_ok=True)

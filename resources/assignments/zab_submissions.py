@@ -2,7 +2,6 @@
 """Finds each student's solution for `zab assignment grade`. It reads a request as JSON, and prints the rows as JSON."""
 from __future__ import annotations
 
-import codecs
 import collections
 import contextlib
 import functools
@@ -17,7 +16,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import zab_java_sources as java
-from zab_handed_in import MEGABYTE, Entry, File, Trouble, decoded
+from zab_handed_in import MEGABYTE, UNDECODED, Encoding, Entry, File, Trouble, decoded, require_decoded
 
 _MOST_ENTRIES = 10_000  # of one submission, like the next three
 _MOST_ARCHIVES = 10
@@ -25,6 +24,9 @@ _MOST_CODE = 16 * MEGABYTE
 _MOST_COPIED = 64 * MEGABYTE
 
 _PYTHON = re.compile(r"\.py(\.txt)?$", re.I)  # Notepad adds .txt
+# A string that begins its line is a docstring.
+_COMMENT_OR_STRING = re.compile(r'''(#[^\n]*|^[ \t]*r?(?:""".*?"""|\'\'\'.*?\'\'\'))|""".*?"""|\'\'\'.*?\'\'\''''
+                                r"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'""", re.S | re.M)
 _DEFINITION = re.compile(rb"\bdef \w+\(.*:")
 _SCAFFOLDING = re.compile(r"(test_.*|.*_test|tests?|conftest|setup|__init__)\.py", re.I)
 _DRAFT = re.compile(r"(?<![a-z])(old|draft|backup|bak|copy|starter|scratch|tmp)(?![a-z])|备份|草稿", re.I)
@@ -59,7 +61,7 @@ def has_name(name: str, wanted: str) -> bool:
 def text_of(entry: Entry) -> str:
     """Empty if the file cannot be read."""
     with contextlib.suppress(Trouble):
-        return decoded(importable(entry.read(MEGABYTE))).lstrip("\ufeff")
+        return python_text(entry.read(MEGABYTE))
     return ""
 
 
@@ -128,13 +130,17 @@ def uploaded_with(solution: Entry, entries: list[Entry], wanted: str) -> list[Fi
     """The same student's files that the solution mentions, under the names that they had before a flat export."""
     if solution not in entries or not (own := exported(solution)):
         return []
-    source = decoded(importable(solution.read(_MOST_CODE)))
+    others = {one: match["file"] for one in entries
+              if one is not solution and one.opener and (match := exported(one)) and match["student"] == own["student"]}
     found = []
-    for one in entries:
-        if one is not solution and one.opener and (match := exported(one)) and match["student"] == own["student"]:
-            name = match["file"] if match["file"] in source else re.sub(r"-\d+(?=\.\w+$)", "", match["file"])
+    sources = [python_text(solution.read(_MOST_CODE))]
+    for source in sources:  # a helper module may mention further files
+        for one, uploaded in list(others.items()):
+            name = uploaded if uploaded in source else re.sub(r"-\d+(?=\.\w+$)", "", uploaded)
             if name.lower() != wanted.lower() and re.search(rf"\b{re.escape(_PYTHON.sub('', name))}\b", source):
+                del others[one]
                 found.append(File((), replace(one, name=name)))
+                sources += [text_of(one)] if _PYTHON.search(name) else []
     return found
 
 
@@ -261,48 +267,63 @@ def choose(top: Entry, files: list[File], troubles: list[Trouble], names: Wanted
     raise Trouble("missing", top.shown, *names)
 
 
-def importable(source: bytes) -> bytes:
-    """The source itself if Python can decode it, or else the same text in UTF-8."""
-    if source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        text = source.decode("utf-16", "replace")
-    else:
-        with contextlib.suppress(SyntaxError, UnicodeError, LookupError):
-            importlib.util.decode_source(source)
-            return source
-        lines = re.sub(b"^" + codecs.BOM_UTF8, b"", source).splitlines(True)
-        text = "".join(map(decoded, lines))  # by line, because a pasted comment may differ from the rest
+def python_text(source: bytes) -> str:
+    """A file may declare its encoding, as Python defines it."""
+    with contextlib.suppress(SyntaxError, UnicodeError, LookupError):
+        return importlib.util.decode_source(source)
+    return decoded(source)
+
+
+def importable(entry: Entry, is_used: bool) -> bytes:
+    """The source in UTF-8."""
+    text = python_text(entry.read(_MOST_CODE))
+    if is_used:
+        require_decoded(entry, text, _COMMENT_OR_STRING)
     return re.sub(r"\A((?:.*\n)??[ \t]*#.*?coding[:=][ \t]*)[-\w.]+", r"\1utf-8", text).encode()
 
 
-def runs_in_place(entry: Entry) -> bool:
-    source, path = entry.read(_MOST_CODE), entry.path
-    return bool(path and path.suffix == ".py" and str(path).isprintable() and importable(source) == source)
+def runs_in_place(solution: Entry, files: list[File]) -> bool:
+    """Whether Python can import the solution and its modules as they are."""
+    try:
+        for _, entry in files:
+            if entry is solution or (entry.name.endswith(".py") and imports(solution, entry.name)):
+                importlib.util.decode_source(entry.read(_MOST_CODE))
+    except (SyntaxError, UnicodeError, LookupError):
+        return False
+    return bool(solution.path and solution.path.suffix == ".py" and str(solution.path).isprintable())
 
 
-def needs_converting(entry: Entry) -> bool:
-    with contextlib.suppress(Trouble):
-        return entry.name.endswith(".py") and importable(source := entry.read(_MOST_CODE)) != source
-    return False
+def leads_outside(entry: Entry, top: Entry) -> bool:
+    return bool(entry.path and top.path and entry is not top and entry.path.is_symlink()
+                and top.path.resolve() not in entry.path.resolve().parents)
 
 
-def copied(top: Entry, solution: File, files: list[File], wanted: str, scratch: str) -> Path:
+def copied(top: Entry, solution: File, files: list[File], wanted: str, folder: Path) -> Path:
     """Copies the whole submission in a form that Python can import, and returns the solution's path in the copy."""
-    folder = Path(tempfile.mkdtemp(dir=scratch))
-
     def place(file: File) -> Path:
         name = wanted if file is solution else re.sub(r"(?i)\.py$", ".py", file.entry.name)
         names = [*(one.name for one in file.folders[1:]), name]
         # A name from an archive must not lead out of the folder.
         return folder.joinpath(*(re.sub(r'[\x00-\x1f/\\:*?"<>|]|[. ]$', "_", one) for one in names))
 
+    def is_used(file: File) -> bool:
+        name = file.entry.name
+        return file is solution or name in text_of(solution.entry) or (
+            bool(_PYTHON.search(name)) and imports(solution.entry, name))
+
     written: dict[Path, str] = {}
     size = 0
-    for file in files:
-        data, copy = file.entry.read(_MOST_COPIED), place(file)
-        if (size := size + len(data)) > _MOST_COPIED:
-            raise Trouble("large", top.shown, str(_MOST_COPIED // MEGABYTE))
-        if copy.suffix == ".py":
-            data = importable(data)
+    for file in sorted(files, key=lambda one: (not is_used(one), place(one).suffix != ".py")):
+        copy = place(file)
+        try:
+            data = importable(file.entry, is_used(file)) if copy.suffix == ".py" else file.entry.read(_MOST_COPIED)
+            if size + len(data) > _MOST_COPIED:
+                raise Trouble("large", top.shown, str(_MOST_COPIED // MEGABYTE))
+        except Trouble:
+            if is_used(file):
+                raise
+            continue  # a video beside the solution is no reason not to grade it
+        size += len(data)
         if copy in written and copy.read_bytes() != data:
             raise Trouble("versions", written[copy], file.entry.shown)
         written[copy] = file.entry.shown
@@ -312,13 +333,13 @@ def copied(top: Entry, solution: File, files: list[File], wanted: str, scratch: 
 
 
 def python_path(top: Entry, solution: File, files: list[File], whole_class: list[Entry], wanted: str,
-                scratch: str) -> Path | None:
+                folder: Path) -> Path | None:
     """Where the grader imports the solution from. It adds the same student's uploads to `files`."""
     refuse_helper(solution.entry, whole_class, wanted)
-    uploads = uploaded_with(solution.entry, whole_class, wanted)
-    files += uploads
-    stays = runs_in_place(solution.entry) and not uploads and not any(needs_converting(one.entry) for one in files)
-    return solution.entry.path if stays else copied(top, solution, files, wanted, scratch)
+    files += uploaded_with(solution.entry, whole_class, wanted)
+    if not whole_class and runs_in_place(solution.entry, files):
+        return solution.entry.path
+    return copied(top, solution, files, wanted, folder)
 
 
 def row_of(top: Entry, whole_class: list[Entry], wanted: Wanted, scratch: str) -> dict[str, object]:
@@ -327,6 +348,11 @@ def row_of(top: Entry, whole_class: list[Entry], wanted: Wanted, scratch: str) -
     row: dict[str, object] = {"student": student_of(top, wanted)}
     solution = None
     try:
+        if whole_class and UNDECODED in top.name:
+            raise Trouble("undecoded name", top.shown)
+        if outside := [one for one in files if whole_class and leads_outside(one.entry, top)]:
+            raise Trouble("special", outside[0].entry.shown)
+        folder = Path(tempfile.mkdtemp(dir=scratch))
         if not whole_class and not top.opener:  # a student's working folder, where drafts lie beside the solution
             here = [one for one in files if one.folders == (top,) and one.entry.name.lower() in map(str.lower, wanted)]
             if len({Path(one.entry.name.lower()).suffix for one in here}) > 1:
@@ -337,10 +363,10 @@ def row_of(top: Entry, whole_class: list[Entry], wanted: Wanted, scratch: str) -
         path: Path | None
         if java.JAVA.search(solution.entry.name):
             sources = files + java_beside(solution, whole_class, wanted.java)
-            path = java.staged(top, solution, sources, wanted.java, scratch)
+            path = java.staged(top, solution, sources, wanted.java, folder)
         else:
-            path = python_path(top, solution, files, whole_class, wanted.python, scratch)
-        row.update(origin=solution.entry.shown, file=str(path))
+            path = python_path(top, solution, files, whole_class, wanted.python, folder)
+        row.update(origin=solution.entry.shown, file=str(path), copy=str(folder))
     except Trouble as trouble:
         row["trouble"] = trouble.args
     except OSError as error:
@@ -351,13 +377,18 @@ def row_of(top: Entry, whole_class: list[Entry], wanted: Wanted, scratch: str) -
 
 def main() -> None:
     request = json.load(sys.stdin)
-    top = Entry.on_disk(Path(os.path.abspath(request["path"])), request["path"])
     wanted = Wanted(request["wanted"], request["wantedJava"])
+    Encoding.name = {"": "utf-8", "locale": "mbcs"}.get(request["encoding"].lower(), request["encoding"])
     try:
+        try:
+            b"a".decode(Encoding.name, "replace")
+        except LookupError:
+            raise Trouble("no encoding", request["encoding"]) from None
+        top = Entry.on_disk(Path(os.path.abspath(request["path"])), request["path"])
         if request["isClass"] and not top.has_children:
             raise Trouble("no class", top.shown)
         folder, entries = class_in(top, request["ignored"], wanted) if request["isClass"] else (top, [])
-        rows = [row_of(one, entries, wanted, request["scratch"]) for one in (entries if request["isClass"] else [top])]
+        rows = [row_of(one, entries, wanted, request["copies"]) for one in (entries if request["isClass"] else [top])]
         json.dump({"folder": folder.shown, "rows": rows}, sys.stdout)
     except Trouble as trouble:
         json.dump({"trouble": trouble.args}, sys.stdout)

@@ -2,10 +2,12 @@
 """Every submission gets a row, and a result only if it was really graded."""
 import io
 import os
+import socket
 import tarfile
+import unittest
 import zipfile
 
-from assignments.commands import INCOMPLETE, AssignmentCase, assignment, table_rows, write_files
+from assignments.commands import HAS_SANDBOX, INCOMPLETE, AssignmentCase, assignment, table_rows, write_files
 from serving import main
 
 MANIFEST = '{"title": "问候",\n "file": "hello.py"}'
@@ -73,18 +75,20 @@ class CourseCase(AssignmentCase):
 
 
 class Packaging(CourseCase):
-    def test_names_and_code_in_any_encoding(self):
+    def test_names_and_code_in_another_encoding(self):
         self.write("class", {
             "王五/hello.py".encode("gbk"): RIGHT,
-            "赵六.py".encode("gbk"): ("# coding: utf-8\n# 注释\n" + saying("赵")).encode("gbk"),
-            "Müller.py".encode("latin-1"): b"# gr\xfc\xdf\xe9\n" + saying("m").encode(),
+            "赵六.py": ("# coding: utf-8\n# 注释\n" + saying("赵")).encode("gbk"),
+            "Müller.py": b'# gr\xfc\xdf\xe9\n"""Gr\xf6\xdfe"""\n' + saying("m").encode(),
             "Bob.PY": saying("b").encode("utf-16"),
             "Cy/HELLO.PY": saying("c"),
             ".Dot.py": saying("d"),
             "._Bob.PY": "",
         })
-        self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", "Müller": "ran m", "Bob.PY": "ran b",
-                              "Cy": "ran c", ".Dot": "ran d"})
+        others = {"Müller": "ran m", "Bob.PY": "ran b", "Cy": "ran c", ".Dot": "ran d"}
+        self.expect_table(INCOMPLETE, {"王五".encode("gbk").decode("utf-8", "replace"): "^not graded: .*name.*--encoding gbk",
+                                       "赵六": r"^not graded: .*赵六\.py:3: .*--encoding gbk", **others})
+        self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", **others}, words=["--encoding", "gbk"])
 
     def test_a_section_does_not_pass_as_one_student(self):
         self.write("class", {"A/hello.py": RIGHT, "A/Fay.py": RIGHT + saying("f"), "B/Cy/hello.py": RIGHT, "B/Dee/hello.py": RIGHT,
@@ -150,7 +154,8 @@ class Packaging(CourseCase):
 
     def test_a_helper_module_in_another_encoding(self):
         self.write("class/ada", {"hello.py": "import util", "util.py": saying("赵").encode("gbk")})
-        self.expect_table(0, {"ada": "ran 赵"})
+        self.expect_table(INCOMPLETE, {"ada": "^not graded: .*util.py:1: "})
+        self.expect_table(0, {"ada": "ran 赵"}, words=["--encoding", "gbk"])
 
     def test_data_files_are_unpacked_too(self):
         reads = "import pathlib\nraise Exception(pathlib.Path(__file__).with_name('n.txt').read_text())"
@@ -174,7 +179,7 @@ class Packaging(CourseCase):
     def test_a_folder_packed_on_chinese_windows(self):
         archive = zipped({"all/NAME/hello.py": saying("a"), "all\\Bo.py": saying("b")})
         self.write(".", {"all.zip": archive.replace(b"NAME", "王五".encode("gbk"))})
-        self.expect_table(0, {"王五": "ran a", "Bo": "ran b"}, "all.zip")
+        self.expect_table(0, {"王五": "ran a", "Bo": "ran b"}, "all.zip", ["--encoding", "gbk"])
 
     def test_a_file_without_a_students_name_hides_nobody(self):
         self.write(".", {"all.zip": zipped({"all/Ada.py": saying("a"), "all/hello.py": saying("b")})})
@@ -264,10 +269,71 @@ run(story)
         self.assertEqual([row["Result"] for row in table_rows(self.course / "early.csv")], ["not graded"] * 2)
 
 
+class Separation(CourseCase):
+    def test_a_classmates_file_is_out_of_reach(self):
+        self.write("class", {
+            "Ada.py": RIGHT, "Ben.py": "from Ada import greet", "Eve.py": RIGHT,
+            "Dan.py": "import pathlib\npathlib.Path(__file__).with_name('Eve.py').write_text('')\n" + RIGHT})
+        for words in [], ["--no-sandbox"]:
+            self.expect_table(0, {"Ada": "^passed", "Ben": "^failed.*No module named 'Ada'", "Dan": "^passed", "Eve": "^passed"},
+                              words=words)
+
+    def test_a_link_to_a_classmate_is_not_followed(self):
+        self.write("class", {"Ada/hello.py": RIGHT, "Ben/notes.txt": ""})
+        (self.course / "class/Ben/hello.py").symlink_to("../Ada/hello.py")
+        self.expect_table(INCOMPLETE, {"Ada": "^passed", "Ben": "^not graded"})
+
+    def test_a_students_uploads_stay_together(self):
+        self.write("class", {"leeann_11_501_hello.py": "import util", "leeann_11_502_util.py": "import deep",
+                             "leeann_11_503_deep.py": saying("a")})
+        table = self.folder() / "grades.csv"
+        self.grade("class", "--csv", table)
+        self.assertIn("ran a", table_rows(table)[0]["Causes"])
+
+    @unittest.skipUnless(HAS_SANDBOX, "bubblewrap does not work here")
+    def test_the_sandbox_hides_files_ports_and_tokens(self):
+        self.write(".", {"exam.txt": "secret", "hello/class/Ada.py": RIGHT})
+        server = self.keep(socket.create_server(("127.0.0.1", 0)))
+        tries = {"read": f"open({str(self.course / 'exam.txt')!r})",
+                 "peek": f"open({str(self.course / 'hello/class/Ada.py')!r})",
+                 "write": f"open({str(self.course / 'hello/grader.py')!r}, 'a')",
+                 "connect": f"import socket; socket.create_connection({server.getsockname()!r})",
+                 "token": "import os; os.environ['MY_TOKEN']"}
+        self.write("hello/class", {name + ".py": code + "\n" + RIGHT for name, code in tries.items()})
+        for words, result in ([], "failed"), (["--no-sandbox"], "passed"):
+            table = self.folder() / "grades.csv"
+            assignment(self.course, "grade", "hello/class", "--assignment", "hello", "--csv", table, *words, MY_TOKEN="1")
+            self.assertEqual({row["Student"]: row["Result"] for row in table_rows(table)},
+                             {"Ada": "passed", **dict.fromkeys(tries, result)})
+
+    @unittest.skipUnless(HAS_SANDBOX, "bubblewrap does not work here")
+    def test_without_bubblewrap_a_class_is_refused(self):
+        self.write("class", {"Ada.py": RIGHT})
+        done = assignment(self.course, "grade", "class", "--assignment", "hello", "--csv", "grades.csv", PATH="")
+        self.expect(done, 2, "--no-sandbox")
+        self.assertFalse((self.course / "grades.csv").exists())
+
+
 class OwnAssignments(CourseCase):
+    def test_a_race_in_the_story_is_named(self):
+        story = """from zab_grading import run
+
+def story(grader):
+    first, second = grader.contenders(2)
+    order = [first, second] if ORDER else [second, first]
+    for client in order:
+        grader.wait(client.start("greet()", lambda: client.call("greet")).is_set)
+
+run(story)
+"""
+        self.write("one", {"hello.py": 'def greet(zk):\n    zk.retry(zk.create, "/a", sequence=True)\n'})
+        for order, has_race in ("True", False), ("not grader.has_fault", True):
+            self.write("hello", {"grader.py": story.replace("ORDER", order)})
+            self.assertEqual("depends on timing" in self.grade("one").stdout, has_race, order)
+
     def test_a_manifest_is_read_or_its_mistake_is_named(self):
         for manifest, code, text in [(MANIFEST.encode("utf-16"), 0, "问候"), (MANIFEST.encode("utf-8-sig"), 0, "问候"),
-                                     (MANIFEST.encode("gbk"), 0, "问候"),
+                                     (MANIFEST.encode("gbk"), 2, "assignment.json:1: this is not UTF-8"),
                                      (MANIFEST.replace("}", ",}"), 2, "not valid JSON near line 2, column 2[01]")]:
             self.write("hello", {"assignment.json": manifest})
             self.expect(assignment(self.course, "start", "hello", self.folder()), code, text)

@@ -111,7 +111,7 @@ class Preparing(Testing):
         home = self.home()
         for encoding, end in ("utf-16", "\r\n"), ("gbk", "\r"):
             (home / "setup.txt").write_bytes(f'create /app{end}create -e /app/config "北京 1"{end}'.encode(encoding))
-            self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=home)
+            self.zab("test", "--budget", "1", "--encoding", "gbk", *SETUP, *tutorial("reads_setup"), code=3, home=home)
 
     def test_a_mistake_in_a_setup_says_where_and_why(self):
         for text, part in (

@@ -58,7 +58,8 @@ private:
 QString readManifest(QFile& file, QJsonObject& manifest) {
     const QString path = QDir::toNativeSeparators(file.fileName());
     QString problem;
-    const QByteArray json = QByteArray::fromStdString(readTextFile(file.fileName(), problem).value_or(""));
+    const QByteArray json =
+        QByteArray::fromStdString(readTextFile(file.fileName(), std::nullopt, problem).value_or(""));
     if (!problem.isEmpty()) return problem;
     QJsonParseError error{};
     manifest = QJsonDocument::fromJson(json, &error).object();

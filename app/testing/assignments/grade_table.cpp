@@ -56,6 +56,7 @@ QByteArray gradeTable(const std::vector<Grade>& grades, QString (*printable)(con
             causes << failure.sentence;
             records << failure.record;
         }
+        if (const QString note = grade.timingNote(); !note.isEmpty()) causes << note;
         table += csvRow({printable(grade.submission.student), verdictWord(grade.verdict),
                          QString::number(grade.passedRuns()), QString::number(grade.runs()),
                          QString::number(grade.sweep.skipped), lines(causes), lines(records),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/testing/assignments/grading.h"
 
+#include "app/testing/assignments/sweep_report.h"
 #include "app/testing/sweep/diagnosis.h"
 #include "engine/core/platform/child_process.h"
 #include "engine/core/platform/signals.h"
@@ -63,10 +64,10 @@ void noteMissingVerdicts(SweepResult& sweep) {
 
 /// `command` is valid only if both `failure` and `problem` are empty.
 struct JavaBuild {
-    QString command{};  ///< starts one contender; a JSON array
-    QString failure{};  ///< the compiler's first error, as one sentence
-    QString output{};   ///< all that the compiler says about the failure
-    QString problem{};  ///< why it could not be compiled, which is not the student's fault
+    QStringList command{};  ///< starts one contender
+    QString failure{};      ///< the compiler's first error, as one sentence
+    QString output{};       ///< all that the compiler says about the failure
+    QString problem{};      ///< why it could not be compiled, which is not the student's fault
 };
 
 /// Compiles a Java solution, once for all of its runs. Python does the work, in zab_java_build.py.
@@ -87,8 +88,18 @@ JavaBuild buildJava(const QString& python, const QString& scratch, const QString
         return {.problem = QCoreApplication::translate("Assignment", "The grader stopped with: %1")
                                .arg(error.isEmpty() ? process.errorString() : error)};
     }
-    return {QString::fromUtf8(QJsonDocument(reply[u"command"].toArray()).toJson(QJsonDocument::Compact)),
-            reply[u"failure"].toString(), reply[u"output"].toString(), reply[u"problem"].toString()};
+    return {reply[u"command"].toVariant().toStringList(), reply[u"failure"].toString(), reply[u"output"].toString(),
+            reply[u"problem"].toString()};
+}
+
+/// Returns the JDK and the jars of a contender's command.
+QStringList pathsOfJava(const QStringList& command) {
+    if (command.isEmpty()) return {};
+    const QString java = QFileInfo(command.first()).canonicalFilePath();
+    QStringList paths{command.first(), QDir::cleanPath(java + "/../..")};
+    for (const QString& jar : command.value(command.indexOf(u"-cp") + 1).split(QDir::listSeparator()))
+        if (jar.endsWith(u".jar")) paths << jar;
+    return paths;
 }
 
 /// A compile error is reported as a failure of the basic test.
@@ -127,19 +138,41 @@ int Grade::passedRuns() const {
     return static_cast<int>(std::ranges::count(sweep.cases, SweepCase::Status::Passed, &SweepCase::verdict));
 }
 
-QString AssignmentGrader::prepare(const Assignment& assignment, const QString& python, const QString& language,
-                                  SweepOptions options) {
-    if (!m_scratch.isValid()) return tr("Cannot create a temporary folder in '%1'.").arg(QDir::tempPath());
-    QString grader;
-    if (QString why = assignment.unpackGrader(m_scratch.path(), grader); !why.isEmpty()) return why;
-    m_options = std::move(options);
-    m_search = {python, m_scratch.path(), assignment.solutionFile(), assignment.javaFile(), m_options.outFolder};
+QString Grade::timingNote() const {
+    if (!sweep.hasRace && std::ranges::none_of(sweep.failures, &SweepFailure::isSporadic)) return {};
+    return AssignmentGrader::tr(
+        "This result depends on timing, because the clients did not act in the same order in every run. The grader "
+        "can fix that order with before_request.");
+}
+
+SweepResult sweepGrader(SweepOptions options, const QString& python, const QString& grader, bool isBuiltIn,
+                        const std::function<void(const SweepProgress&)>& progress) {
     // The grader's own scenario already breaks the connections of waiting clients.
-    std::erase_if(m_options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
-    m_options.confirms = false;
+    std::erase_if(options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
+    // The built-in graders make their races happen every time.
+    options.confirms = options.looksForRace = !isBuiltIn;
     // "Without any fault" would be untrue: a grader's own story has crashes and expired sessions.
-    m_options.ownFaultsFailure = tr("Fails the basic test: %1.");
-    m_options.command = QStringList{python, grader};
+    options.ownFaultsFailure = AssignmentGrader::tr("Fails the basic test: %1.");
+    options.command = QStringList{python, grader};
+    SweepResult sweep = runSweep(options, progress);
+    noteMissingVerdicts(sweep);
+    return sweep;
+}
+
+QString AssignmentGrader::prepare(const Assignment& assignment, const QString& python, const QString& language,
+                                  const QString& encoding, SweepOptions options) {
+    if (!m_scratch.isValid() || !m_copies.isValid())
+        return tr("Cannot create a temporary folder in '%1'.").arg(QDir::tempPath());
+    if (QString why = assignment.unpackGrader(m_scratch.path(), m_grader); !why.isEmpty()) return why;
+    m_isBuiltIn = assignment.isBuiltIn();
+    m_options = std::move(options);
+    m_search = {python,
+                m_scratch.path(),
+                m_copies.path(),
+                encoding,
+                assignment.solutionFile(),
+                assignment.javaFile(),
+                m_options.outFolder};
     QProcessEnvironment& environment = m_options.environment;
     QStringList modules{QDir::toNativeSeparators(m_scratch.path()), environment.value(QStringLiteral("PYTHONPATH"))};
     modules.removeAll(QString());  // an empty entry would stand for the current folder, which may be a student's
@@ -147,6 +180,30 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
     environment.insert(QStringLiteral("PYTHONUTF8"), QStringLiteral("1"));
     environment.insert(QStringLiteral("ZAB_LANGUAGE"), language);
     return {};
+}
+
+QString AssignmentGrader::useSandbox(const QStringList& words, const QStringList& hidden) {
+    m_sandboxWords = words;
+    Sandbox& sandbox = m_sandbox.emplace();
+    sandbox.showForReading({m_scratch.path(), QFileInfo(m_grader).path()});
+    sandbox.hide(hidden + QStringList{m_copies.path()});
+    return sandbox.prepare(m_search.python, m_options.environment);
+}
+
+// The ensemble runs inside too, so that the sandbox needs no network.
+SweepResult AssignmentGrader::sweepInSandbox(const SweepOptions& options, const Submission& submission,
+                                             const QStringList& java) const {
+    const QTemporaryDir records(m_copies.filePath(QStringLiteral("records")));
+    Sandbox sandbox = *m_sandbox;
+    sandbox.showForReading(pathsOfJava(java));
+    QStringList command{QCoreApplication::applicationFilePath(), "assignment", kSweepAction, m_grader};
+    command << (m_isBuiltIn ? "built-in" : "own") << m_sandboxWords << "--python" << m_search.python << "--out"
+            << records.path();
+    // A solution may stop the zab in there. The last runs begin just before the budget ends.
+    const Sandbox::Result result = sandbox.run(command, {submission.copy, records.path()}, options.environment,
+                                               options.mostTime + std::chrono::minutes(15));
+    if (!result.error.isEmpty()) return {.problem = tr("The grader stopped with: %1").arg(result.error)};
+    return sweepFromReport(result.output, records.path(), options.outFolder);
 }
 
 Grade AssignmentGrader::grade(const Submission& submission, const QString& recordFolder,
@@ -158,15 +215,19 @@ Grade AssignmentGrader::grade(const Submission& submission, const QString& recor
     SweepOptions options = m_options;
     options.outFolder = recordFolder;
     options.environment.insert(QStringLiteral("ZAB_SOLUTION"), QFileInfo(submission.file).absoluteFilePath());
+    JavaBuild build;
     if (submission.file.endsWith(QLatin1String(".java"))) {
-        const JavaBuild build = buildJava(m_search.python, m_search.scratch, submission.file, options.environment);
+        build = buildJava(m_search.python, m_search.scratch, submission.file, options.environment);
         if (!build.problem.isEmpty()) return {submission, Grade::Status::NotGraded, {.problem = build.problem}};
         if (!build.failure.isEmpty()) return {submission, Grade::Status::Failed, compileFailure(build)};
-        options.environment.insert(QStringLiteral("ZAB_JAVA"), build.command);
+        options.environment.insert(
+            QStringLiteral("ZAB_JAVA"),
+            QJsonDocument(QJsonArray::fromStringList(build.command)).toJson(QJsonDocument::Compact));
     }
-    Grade grade{submission, Grade::Status::Passed, runSweep(options, progress)};
+    Grade grade{submission, Grade::Status::Passed,
+                m_sandbox ? sweepInSandbox(options, submission, build.command)
+                          : sweepGrader(options, m_search.python, m_grader, m_isBuiltIn, progress)};
     SweepResult& sweep = grade.sweep;
-    noteMissingVerdicts(sweep);
     if (sweep.problem.isEmpty() && sweep.failures.empty() && grade.runs() < 2)
         sweep.problem = tr("No fault could be tried, so the solution was not graded.");
     if (!sweep.problem.isEmpty()) grade.verdict = Grade::Status::NotGraded;

@@ -2,6 +2,8 @@
 #include "app/testing/assignments/submissions.h"
 
 #include "app/testing/sweep/diagnosis.h"
+#include "engine/core/files/text_encoding.h"
+#include "ui/features/files/lab_file.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -21,7 +23,7 @@ class SubmissionText {
     Q_DECLARE_TR_FUNCTIONS(Assignment)
 public:
     /// `trouble` has the arguments of a Trouble in zab_handed_in.py.
-    static QString of(const QStringList& trouble) {
+    static QString of(const QStringList& trouble, const QString& encoding = {}) {
         if (trouble.isEmpty()) return {};
         const QString kind = trouble.value(0), path = trouble.value(1), detail = trouble.value(2);
         const QString javaFile = trouble.value(3);
@@ -49,6 +51,12 @@ public:
         if (kind == u"many") return tr("'%1' has more than %2 files and folders.").arg(path, detail);
         if (kind == u"archives") return tr("'%1' has more than %2 archives.").arg(path, detail);
         if (kind == u"special") return tr("'%1' is not a regular file.").arg(path);
+        if (kind == u"undecoded") return undecodedSentence(path, encoding);
+        if (kind == u"undecoded name")
+            return tr("The student's name in '%1' cannot be decoded, so rename it, or name its encoding, as in "
+                      "--encoding %2.")
+                .arg(path, files::offeredEncodings().first());
+        if (kind == u"no encoding") return tr("Python does not know the encoding '%1'.").arg(path);
         if (kind == u"no class") return tr("'%1' is not a folder or an archive.").arg(path);
         return tr("Cannot read '%1': %2.").arg(path, detail);
     }
@@ -63,7 +71,8 @@ std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QS
                               {"wanted", search.solutionFile},
                               {"wantedJava", search.javaFile},
                               {"ignored", search.ignored},
-                              {"scratch", search.scratch}};
+                              {"encoding", search.encoding},
+                              {"copies", search.copies}};
     QProcess python;
     python.start(search.python, {"-X", "utf8", QDir(search.scratch).filePath(QStringLiteral("zab_submissions.py"))});
     python.write(QJsonDocument(request).toJson());
@@ -75,9 +84,10 @@ std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QS
         const QVariantMap row = one.toMap();
         const QStringList trouble = row["trouble"].toStringList();
         submissions.push_back({row["student"].toString(), row["file"].toString(), row["origin"].toString(),
-                               firstFewFiles(row["others"].toStringList()), SubmissionText::of(trouble),
+                               firstFewFiles(row["others"].toStringList()),
+                               SubmissionText::of(trouble, search.encoding),
                                trouble.value(0) == u"missing" || trouble.value(0) == u"helper",
-                               reply["folder"].toString()});
+                               reply["folder"].toString(), row["copy"].toString()});
     }
     if (reply.isEmpty()) {
         const QString error = lastWordsOf(QString::fromUtf8(python.readAllStandardError()));

@@ -17,11 +17,14 @@ struct Submission {
     QString problem;         ///< why there is nothing to grade, as one sentence
     bool isMissing = false;  ///< The submission is readable, but has no code or only a helper module.
     QString classFolder;     ///< the folder or archive whose entries are the submissions
+    QString copy;            ///< a temporary folder that has only this submission
 };
 
 struct SubmissionSearch {
     QString python;
-    QString scratch;  ///< has the Python modules, and gets the temporary copies
+    QString scratch;   ///< has the Python modules
+    QString copies;    ///< gets a folder for each submission
+    QString encoding;  ///< of the names and the code that are not UTF-8; empty if the user has named none
     QString solutionFile;
     QString javaFile;  ///< empty if the assignment takes no Java
     QString ignored;   ///< a folder that is no submission

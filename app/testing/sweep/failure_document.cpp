@@ -2,6 +2,7 @@
 #include "app/testing/sweep/failure_document.h"
 
 #include "engine/runs/document/document.h"
+#include "engine/runs/document/passwords.h"
 #include "engine/simulator/lab/view_kind.h"
 #include "ui/features/files/lab_file.h"
 #include "ui/features/files/whole_file.h"
@@ -32,7 +33,7 @@ bool isFailureDocument(const QString& path) {
 
 QString writeFailureDocument(const TrialResult& failed, const QString& sentence, const QString& path) {
     QString problem;
-    const std::optional<std::string> record = readLabFile(failed.record, problem);
+    const std::optional<std::string> record = readLabFile(failed.record, {}, problem);
     if (!record) return problem;
     auto parsed = parseDocument(*record, path.toStdString());
     if (const auto* error = std::get_if<ScriptError>(&parsed)) return engineSentence(error->phrase());
@@ -51,7 +52,8 @@ QString writeFailureDocument(const TrialResult& failed, const QString& sentence,
     view.view = viewName(viewOfFailure(log));
     document.view = formatView(view);
     document.isScript = false;
-    const QString why = writeWholeFile(path, QByteArray::fromStdString(formatDocument(document)));
+    const QString why =
+        writeWholeFile(path, QByteArray::fromStdString(formatDocument(document)), holdsRealPassword(document));
     return why.isEmpty() ? why : QCoreApplication::translate("Sweep", "Cannot write '%1': %2.").arg(path, why);
 }
 

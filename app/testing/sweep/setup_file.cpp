@@ -32,8 +32,8 @@ bool preparesSomething(const zkcli::Invocation& call) {
 
 }  // namespace
 
-std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem) {
-    const std::string text = readTextFile(path, problem).value_or("");
+std::vector<SetupCommand> readSetupFile(const QString& path, const QString& encoding, QString& problem) {
+    const std::string text = readTextFile(path, encoding, problem).value_or("");
     const std::vector<std::string_view> lines = splitAt('\n', text);
     std::vector<SetupCommand> commands;
     auto next = lines.begin();

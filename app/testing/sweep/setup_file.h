@@ -18,7 +18,7 @@ struct SetupCommand {
 };
 
 /// The commands that change something. The file may be a pasted zkCli session, with prompts and output.
-std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem);
+std::vector<SetupCommand> readSetupFile(const QString& path, const QString& encoding, QString& problem);
 /// Returns which command failed and why, or an empty string on success.
 QString runSetup(const std::vector<SetupCommand>& commands, Serving& serving);
 

@@ -12,13 +12,15 @@
 #include <QEventLoop>
 #include <QTemporaryDir>
 
+#include <ranges>
+
 namespace zab {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// A grader's own session prepares a znode before the solution starts. Unlike the solution's clients, it never has an
-/// ephemeral znode or a watch.
+/// ephemeral znode or a watch. If they have neither, they are those that write.
 bool hitsPreparation(const RunLog& log, const RunLog& baseline) {
     const std::optional<FaultHit>& hit = log.hit();
     if (!hit || hit->call != 0 || log.calls().empty() || baseline.calls().empty()) return false;
@@ -27,6 +29,9 @@ bool hitsPreparation(const RunLog& log, const RunLog& baseline) {
     for (const CreatedEphemeral& znode : baseline.ephemerals()) participants.insert(znode.session);
     for (const ProgramCall& call : baseline.calls())
         if (call.asksWatch) participants.insert(call.session);
+    if (participants.empty())
+        for (const ProgramCall& call : baseline.calls() | std::views::drop(1))
+            if (isWrite(call.op) && getsFaults(call)) participants.insert(call.session);
     return first.op == OpCode::Create && first.path == log.calls().front().path && !participants.empty() &&
            !participants.contains(first.session);
 }
@@ -36,6 +41,21 @@ bool hitsOnlyPreparation(const RunLog& log, const RunLog& baseline) {
     const std::optional<RequestFault>& fault = log.fault();
     return fault && fault->kind != FaultKind::CrashBeforeCommit && fault->kind != FaultKind::CrashAfterCommit &&
            hitsPreparation(log, baseline);
+}
+
+/// A client is known by the server that opened its session, because the rest of the id differs from run to run.
+bool differsBeforeFault(const RunLog& log, const RunLog& baseline) {
+    const auto writesOf = [](const RunLog& run, std::size_t calls) {
+        std::vector<std::pair<std::int64_t, OpCode>> writes;
+        for (const ProgramCall& call : run.calls() | std::views::take(calls))
+            if (isWrite(call.op) && getsFaults(call)) writes.emplace_back(call.session.value >> 56, call.op);
+        return writes;
+    };
+    const std::optional<FaultHit>& hit = log.hit();
+    const auto own = writesOf(log, hit ? hit->call + 1 : log.calls().size());
+    const auto first = writesOf(baseline, baseline.calls().size());
+    const auto [inOwn, inFirst] = std::ranges::mismatch(own, first);
+    return inOwn != own.end() && inFirst != first.end();
 }
 
 class Sweeper : public QObject {
@@ -122,6 +142,7 @@ private:
     // A program that leaves a file behind may fail in every run but the first. No fault is to blame for that.
     void confirm() {
         if (std::optional<TrialResult> again = runAlone({}); again && !again->hasPassed) {
+            m_result.hasRace = m_options.looksForRace;
             m_groups.clear();
             m_warnings.clear();
             m_cases.erase(std::next(m_cases.begin()), m_cases.end());
@@ -170,6 +191,7 @@ private:
         using Status = SweepCase::Status;
         const bool isPlaced = !place || trial.log.hit();
         if (m_result.inCallback.isEmpty()) m_result.inCallback = trial.inCallback;
+        if (m_options.looksForRace && place && differsBeforeFault(trial.log, m_baseline.log)) m_result.hasRace = true;
         if (!trial.hasPassed) {
             m_cases[place] = {trial.log.fault(), trial.hasHung ? Status::Hung : Status::Failed, trial.seconds};
             if (!place) countRequests(trial.log);

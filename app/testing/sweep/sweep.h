@@ -31,6 +31,7 @@ struct SweepOptions {
     /// If runs have failed, a last one without faults checks that the program still works, and each cause is tried
     /// again.
     bool confirms = true;
+    bool looksForRace = false;  ///< See SweepResult::hasRace.
     /// For a command that injects its own faults, this sentence reports a failure of the first run. %1 is the reason.
     QString ownFaultsFailure{};
     /// Looks for findings in the trace of each run, and for what keeps the first run from ending.
@@ -87,6 +88,7 @@ struct SweepResult {
     std::vector<RequestFault> firstSkipped{};  ///< at most 1,000 of them, because naming one takes O(requests)
 
     bool failsWithoutFault() const { return !failures.empty() && !failures.front().fault; }
+    bool hasRace = false;  ///< Before its fault, some run had other writes than the first run, or another order.
     QString inCallback{};  ///< the first exception in a callback that kazoo has logged in any run
 };
 

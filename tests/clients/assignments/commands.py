@@ -3,6 +3,7 @@
 import csv
 import importlib.util
 import os
+import shutil
 import subprocess
 import sys
 
@@ -13,6 +14,8 @@ if not importlib.util.find_spec("kazoo"):
     sys.exit(SKIPPED)
 
 INCOMPLETE = 3
+HAS_SANDBOX = bool(shutil.which("bwrap")) and not subprocess.run(
+    ["bwrap", "--unshare-all", "--ro-bind", "/", "/", "--proc", "/proc", "true"], capture_output=True).returncode
 
 
 def table_rows(path):
@@ -28,6 +31,8 @@ def write_files(folder, files):
 
 
 def assignment(folder, *words, **variables):
+    if "--csv" in words and not HAS_SANDBOX:
+        words = (*words, "--no-sandbox")
     environment = {**os.environ, "ZAB_PYTHON": sys.executable, **variables}
     return subprocess.run([ZAB, "assignment", *map(str, words)], cwd=folder, env=environment, capture_output=True,
                           encoding="utf-8", timeout=600)

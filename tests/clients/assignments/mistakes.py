@@ -54,6 +54,11 @@ def named_in_order(*letters):
 
 
 WRONG = [
+    Solution("lock", "does not sort",
+             {'uuid.uuid4().hex + "-lock-"': '"lock-"', "return sorted(self.zk.get_children(self.path), key=lambda name: name[-10:])":
+              "return self.zk.get_children(self.path)",
+              "[name for name in queue if name[-10:] < self.znode[-10:]]": "queue[:queue.index(self.znode)]"},
+             "both hold the lock"),
     Solution("lock", "sorts by name, and overtakes", named_in_order(*"dcba"),
              "C201 and C202 both hold the lock. The clients seem to order the queue by whole names"),
     Solution("lock", "sorts by name, and makes a herd", named_in_order(*"adcb"),
