@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab incident: what happened in a real ensemble, from its logs and data directories.
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_commands.h"
 #include "engine/core/files/files.h"
@@ -153,9 +154,9 @@ IncidentWords parseIncidentWords(const QStringList& words, QString& problem) {
 real::LoadedIncident loadWithProgress(const QStringList& paths) {
     std::vector<std::string> names;
     for (const QString& path : paths) names.push_back(path.toStdString());
-    if (!platform::isTerminal(stderr)) return real::loadIncident(names);
+    if (!platform::isTerminal(stderr)) return real::loadIncident(names, {}, inputEncoding());
     qsizetype width = 0;
-    real::LoadedIncident loaded = real::loadIncident(names, [&width](std::int64_t done, std::int64_t total) {
+    const auto showProgress = [&width](std::int64_t done, std::int64_t total) {
         constexpr std::int64_t kMegabyte = 1'000'000;
         if (done < kMegabyte) return true;
         const QString text = total >= done ? QCoreApplication::translate("zab", "Reading: %1 of %2 MB")
@@ -165,7 +166,8 @@ real::LoadedIncident loadWithProgress(const QStringList& paths) {
         width = std::max(width, text.toUtf8().size());
         platform::ConsoleStream(stderr) << '\r' << text;
         return true;
-    });
+    };
+    real::LoadedIncident loaded = real::loadIncident(names, showProgress, inputEncoding());
     if (width > 0) platform::ConsoleStream(stderr) << '\r' << QString(width, ' ') << '\r';
     return loaded;
 }

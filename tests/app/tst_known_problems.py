@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`zab incident` names the known problem of a record, in logs as people post them: short, odd, packed or reversed."""
+import datetime
 import gzip
 import io
 import json
@@ -80,8 +81,8 @@ class Logs(Case):
     def summary(self, files, *words, code=0):
         return " ".join(self.zab(files, *words, code=code).split())
 
-    def found(self, files):
-        return json.loads(self.zab(files, "--json"))
+    def found(self, files, *words):
+        return json.loads(self.zab(files, "--json", *words))
 
     def problems(self, files):
         return [problem["id"] for problem in self.found(files)["problems"]]
@@ -383,17 +384,58 @@ class Forms(Logs):
         self.assertIn("unpack it first", self.summary({"a.zip": zip_of({**PAUSED, "version-2/log.1": b"ZKLG\0"})}))
         self.assertRegex(self.summary({"a.zip": zip_of(PAUSED)[:-2000]}), r"Cannot read '\S+a\.zip/zk3\.log'")
 
-    def test_gbk_becomes_utf_8(self):
-        log = server("Severe unrecoverable error, exiting\njava.io.IOException: 设备上没有空间").encode("gbk")
-        name = "日志.log".encode("gbk").decode("utf-8", "surrogateescape")
-        found = self.found({name: log})["problems"][0]
-        self.assertEqual((found["id"], found["quotes"][1]), ("disk-full", "java.io.IOException: 设备上没有空间"))
-        self.assertIn("日志.log:1", self.summary({name: log}))
-
-    def test_gbk_beyond_gb2312(self):
+    def test_another_encoding_is_named_or_warned_of(self):
         error = "java.io.IOException: /home/王喆/data (设备上没有空间)"
-        found = self.found({"zk.log": server("Severe unrecoverable error, exiting\n" + error).encode("gbk")})["problems"][0]
+        files = {"zk.log": server("Severe unrecoverable error, exiting\n" + error).encode("gbk")}
+        found = self.found(files, "--encoding", "gbk")["problems"][0]
         self.assertEqual((found["id"], found["quotes"][1]), ("disk-full", error))
+        self.assertRegex(self.summary(files), "Line 2 of .* so a cause may be missed: .*--encoding gbk")
+
+
+class Clocks(Logs):
+    @staticmethod
+    def set_back(log, since, by):
+        def moved(stamp):
+            time = datetime.datetime.fromisoformat(stamp[0].decode())
+            return (time - by if time.time().isoformat() >= since else time).isoformat(" ").encode()
+
+        return re.sub(rb"(?m)^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", moved, log)
+
+    def test_the_end_of_daylight_saving_time_changes_no_cause(self):
+        for since in "02:46:50", "02:47:05", "02:47:15":
+            said = self.summary({name: self.set_back(log, since, datetime.timedelta(hours=1)) for name, log in PAUSED.items()})
+            self.assertIn(FROZEN, said, since)
+            self.assertIn("went back by about 60 min", said, since)
+            self.assertNotRegex(said, "lost its data|were lost|may be wrong", since)
+
+    def test_another_change_of_the_clock_gets_a_warning(self):
+        said = self.summary({name: self.set_back(log, "02:47:05", datetime.timedelta(minutes=5)) for name, log in PAUSED.items()})
+        self.assertRegex(said, "A clock was set back .* may be wrong.* Likely cause")
+        self.assertNotIn("lost its data", said)
+
+    def test_rotated_files_in_the_wrong_order_are_no_change_of_the_clock(self):
+        lines = PAUSED["zk3.log"].splitlines(True)
+        said = self.summary({**PAUSED, "zk3.log": b"".join(lines[140:] + lines[:140])})
+        self.assertIn(FROZEN, said)
+        self.assertNotIn("went back", said)
+
+    def test_merged_logs_show_no_restart(self):
+        logs = (ROOT / "tests/incidents/sessions-expire/logs").glob("*.log")
+        lines = [line for log in sorted(logs) for line in log.read_text().splitlines(True) if line[:4].isdigit()]
+        self.assertNotIn("started again", self.summary("".join(sorted(lines, key=lambda line: line[:23]))))
+
+
+class NewEnsemble(Logs):
+    def test_a_first_election_is_no_trouble_and_its_wait_is_told(self):
+        said = self.summary(
+            server("FOLLOWING - LEADER ELECTION TOOK - 61000", level="INFO", myid=1)
+            + server("LEADING - LEADER ELECTION TOOK - 200", level="INFO")
+            + server("Have quorum of supporters, sids: [ 1,2 ]; starting up and setting last processed zxid: 0x100000000", 1, "INFO"))
+        self.assertRegex(said, "first election of a new ensemble.* S1 waited 61")
+
+    def test_all_servers_that_do_not_connect_back_are_named(self):
+        log = "".join(f"Have smaller server identifier, so dropping the connection: ({n}, 1)\n" for n in (3, 7))
+        self.assertIn("about S3 and S7", self.summary(log))
 
 
 if __name__ == "__main__":

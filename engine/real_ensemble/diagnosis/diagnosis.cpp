@@ -222,7 +222,9 @@ Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& 
         return one.what == Looked || one.what == Elected || one.what == Established || one.what == FailedToLead;
     });
     const auto change = firstChangeOfRole(all);
-    if (const auto unexplained = start == all.end() && election != all.end() ? election : change;
+    // Only an ensemble without any data begins with epoch 1, so nothing else led to that election.
+    const bool isNew = leader != all.end() && leader->epoch == 1;
+    if (const auto unexplained = start == all.end() && election != all.end() && !isNew ? election : change;
         unexplained != all.end()) {
         found.cause = Cause::ElectionOnly;
         found.clues = {*unexplained};
@@ -231,7 +233,7 @@ Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& 
         found.cause = Cause::OnlyQuotes;
         found.shownBy = incident.unexplained.quotes.front().evidence.lines.front();
     } else if (leader != all.end()) {
-        if (start < leader) found.cause = Cause::ColdStart;
+        if (start < leader || isNew) found.cause = start < leader ? Cause::ColdStart : Cause::FirstElection;
         found.servers = leader->servers;
         found.clues = {*leader};
     } else if (std::ranges::none_of(incident.servers, &ServerHistory::isStandalone) &&
@@ -252,7 +254,7 @@ std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Inci
         outages.push_back(explainOutage(incident, incidentEvents, period));
     std::ranges::stable_sort(outages, std::greater(), [](auto& found) { return found.outage->gravity(); });
 
-    const CauseMatch lost = dataLost(incidentEvents);
+    const CauseMatch lost = incident.hasClockJump() ? CauseMatch() : dataLost(incidentEvents);
     if (lost) causes.push_back(*lost);
     for (const Diagnosis& outage : outages) {
         addCases(causes, {outage});

@@ -43,6 +43,7 @@ enum class Cause : std::uint8_t {
     Known,          ///< a row of the table of known problems
     OnlyQuotes,     ///< nothing shows but errors or warnings that no rule explains
     ColdStart,
+    FirstElection,  ///< the same, but the logs begin after the start
     NothingWrong,
     ElectionOnly,  ///< no line shows what led to the election
     TooLittle,     ///< no line shows a fault, or that a leader served

@@ -132,6 +132,7 @@ SessionHistory sessionOf(Incident& incident, std::span<const SessionLine> lines)
 
 /// Epochs only grow, unless the ensemble has lost its data, and with them all sessions.
 void forgetSessions(Incident& incident) {
+    if (incident.hasClockJump()) return;
     std::vector<std::pair<WallTime, Evidence>> losses;
     const Election* previous = nullptr;
     for (const Election& election : incident.elections) {

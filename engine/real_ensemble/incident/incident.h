@@ -46,6 +46,7 @@ struct ServerHistory {
     std::vector<Interval> intervals;  ///< in order, without gaps
     std::string name = {};            ///< shown if `identity` is Unknown, because `id` is then a placeholder
     bool isStandalone = false;        ///< the server last ran without an ensemble, so it has no role
+    std::vector<ClockJump> clockJumps = {};
 };
 
 /// A notification as its receiver logged it.
@@ -168,6 +169,13 @@ struct RefusedClient {
     Evidence evidence;
 };
 
+/// A server has logged how long it was LOOKING.
+struct ElectionWait {
+    MyId server = kNoServer;
+    std::int64_t ms = 0;
+    Evidence evidence;
+};
+
 struct SlowFsync {
     MyId server = kNoServer;
     WallTime at = 0;  ///< when the fsync ended
@@ -215,7 +223,12 @@ struct Incident {
     LineRef firstNotUnderstood;
     UnexplainedErrors unexplained;
     std::vector<std::string> files;
+    ElectionWait longestElection;
 
+    /// The order of different servers' lines is uncertain then, so it proves nothing.
+    [[nodiscard]] bool hasClockJump() const {
+        return std::ranges::any_of(servers, [](const ServerHistory& one) { return !one.clockJumps.empty(); });
+    }
     /// Null if there was always a leader.
     [[nodiscard]] const LeaderlessPeriod* worstOutage() const {
         const auto worst = std::ranges::max_element(withoutLeader, {}, &LeaderlessPeriod::gravity);

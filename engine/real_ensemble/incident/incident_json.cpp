@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes an incident as JSON: the keys in the order of the recordings, and one line for each item of a list.
+// Writes an incident as JSON.
 #include "engine/real_ensemble/incident/incident_json.h"
 
 #include "engine/core/base/split.h"
-#include "engine/real_ensemble/logs/text/legacy_text.h"
-#include "engine/simulator/trace/json.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 #include <map>
@@ -12,26 +14,19 @@
 namespace zab::real {
 namespace {
 
-using Json = std::string;
-using JsonMembers = std::vector<std::pair<std::string, Json>>;
+using Json = QJsonValue;
 
-Json jsonText(std::string_view text) {
-    Json json;
-    appendJsonString(json, asValidUtf8(text));
-    return json;
-}
-
-Json jsonOf(std::int64_t number) { return std::to_string(number); }
+Json jsonText(std::string_view text) { return QString::fromUtf8(text.data(), std::ssize(text)); }
+Json jsonOf(std::int64_t number) { return qint64{number}; }
 Json jsonOf(Zxid zxid) { return jsonText(hexLiteral(zxid.value)); }
 Json jsonOf(SessionId session) { return jsonText(hexLiteral(session.value)); }
-Json jsonFlag(bool flag) { return flag ? "true" : "false"; }
-Json jsonServer(MyId id) { return id == kNoServer ? "null" : jsonText(std::to_string(id)); }
-Json jsonIfKnown(const std::string& text) { return text.empty() ? "null" : jsonText(text); }
-Json jsonIfKnown(std::int64_t number) { return number == 0 ? "null" : jsonOf(number); }
+Json jsonServer(MyId id) { return id == kNoServer ? Json() : QString::number(id); }
+Json jsonIfKnown(const std::string& text) { return text.empty() ? Json() : jsonText(text); }
+Json jsonIfKnown(std::int64_t number) { return number == 0 ? Json() : jsonOf(number); }
 
 template <class Value>
 Json jsonOf(const std::optional<Value>& value) {
-    return value ? jsonOf(*value) : "null";
+    return value ? jsonOf(*value) : Json();
 }
 
 Json jsonOf(const Evidence& evidence) {
@@ -43,48 +38,20 @@ Json jsonOf(const Evidence& evidence) {
     return jsonText("unknown");
 }
 
-/// Joins the parts on one line if that is short enough to read. Otherwise each part gets its own line.
-Json jsonJoined(const std::vector<Json>& parts, char open, char close) {
-    constexpr std::size_t kLongestLine = 200;
-    std::size_t size = 0;
-    for (const Json& part : parts) size += part.size();
-    const bool isTall = size > kLongestLine;
-    Json json(1, open);
-    for (const Json& part : parts) {
-        if (json.size() > 1) json += isTall ? "," : ", ";
-        if (isTall) json += "\n  ";
-        for (const char c : part) {
-            json += c;
-            if (c == '\n') json += "  ";
-        }
-    }
-    if (isTall) json += '\n';
-    return json + close;
-}
-
-Json jsonObject(const JsonMembers& members) {
-    std::vector<Json> parts;
-    parts.reserve(members.size());
-    for (const auto& [key, value] : members) parts.push_back(jsonText(key) + ": " + value);
-    return jsonJoined(parts, '{', '}');
-}
-
 template <class Items, class Write>
 Json jsonList(const Items& items, Write write) {
-    std::vector<Json> parts;
-    parts.reserve(items.size());
-    for (const auto& item : items) parts.push_back(write(item));
-    return jsonJoined(parts, '[', ']');
+    QJsonArray list;
+    for (const auto& item : items) list.append(write(item));
+    return list;
 }
 
-/// Returns an object whose last members give the certainty and the source lines of `evidence`.
-Json jsonItem(JsonMembers members, const Evidence& evidence) {
-    members.emplace_back("certainty", jsonOf(evidence));
-    members.emplace_back(
-        "lines", jsonList(evidence.lines, [](const LineRef& line) {
-            return line ? jsonText(line->file + (line->number > 0 ? ":" + std::to_string(line->number) : "")) : "null";
-        }));
-    return jsonObject(members);
+/// Adds the certainty and the source lines of `evidence`.
+Json jsonItem(QJsonObject members, const Evidence& evidence) {
+    members["certainty"] = jsonOf(evidence);
+    members["lines"] = jsonList(evidence.lines, [](const LineRef& line) {
+        return line ? jsonText(line->file + (line->number > 0 ? ":" + std::to_string(line->number) : "")) : Json();
+    });
+    return members;
 }
 
 const char* roleId(Role role) {
@@ -101,52 +68,52 @@ const char* roleId(Role role) {
 }
 
 Json intervalJson(const Interval& interval) {
-    JsonMembers members{
+    QJsonObject members{
         {"state", jsonText(roleId(interval.role))}, {"from", jsonOf(interval.from)}, {"to", jsonOf(interval.to)}};
-    if (interval.beganEarlier) members.emplace_back("began_earlier", jsonFlag(true));
-    if (interval.earliestFrom) members.emplace_back("earliest_from", jsonOf(interval.earliestFrom));
-    if (interval.latestFrom) members.emplace_back("latest_from", jsonOf(interval.latestFrom));
-    if (interval.leader != kNoServer) members.emplace_back("leader", jsonServer(interval.leader));
+    if (interval.beganEarlier) members.insert("began_earlier", true);
+    if (interval.earliestFrom) members.insert("earliest_from", jsonOf(interval.earliestFrom));
+    if (interval.latestFrom) members.insert("latest_from", jsonOf(interval.latestFrom));
+    if (interval.leader != kNoServer) members.insert("leader", jsonServer(interval.leader));
     if (interval.servesFrom) {
-        members.emplace_back("serves_from", jsonOf(interval.servesFrom));
-        members.emplace_back("serves_certainty", jsonOf(interval.serves));
+        members.insert("serves_from", jsonOf(interval.servesFrom));
+        members.insert("serves_certainty", jsonOf(interval.serves));
     }
     return jsonItem(std::move(members), interval.evidence);
 }
 
 Json serversJson(const Incident& incident) {
-    JsonMembers servers;
+    QJsonObject servers;
     for (const ServerHistory& server : incident.servers) {
         const bool hasOffset = server.clock.evidence.certainty != Certainty::Unknown;
-        servers.emplace_back(std::to_string(server.id),
-                             jsonObject({{"clock_offset_ms", hasOffset ? jsonOf(server.clock.offsetMs) : "null"},
-                                         {"zone_minutes", hasOffset ? jsonOf(server.clock.zoneMinutes) : "null"},
-                                         {"observer", jsonFlag(server.isObserver)},
-                                         {"has_log", jsonFlag(server.hasLog)},
-                                         {"id_certainty", jsonOf(server.identity)},
-                                         {"standalone", jsonFlag(server.isStandalone)},
-                                         {"release", jsonIfKnown(server.release)},
-                                         {"intervals", jsonList(server.intervals, intervalJson)}}));
+        servers.insert(QString::number(server.id),
+                       QJsonObject({{"clock_offset_ms", hasOffset ? jsonOf(server.clock.offsetMs) : Json()},
+                                    {"zone_minutes", hasOffset ? jsonOf(server.clock.zoneMinutes) : Json()},
+                                    {"observer", server.isObserver},
+                                    {"has_log", server.hasLog},
+                                    {"id_certainty", jsonOf(server.identity)},
+                                    {"standalone", server.isStandalone},
+                                    {"release", jsonIfKnown(server.release)},
+                                    {"intervals", jsonList(server.intervals, intervalJson)}}));
     }
-    return jsonObject(servers);
+    return servers;
 }
 
 Json votesJson(const Election& election) {
-    std::map<MyId, std::vector<Json>> byVoter;
+    std::map<MyId, QJsonArray> byVoter;
     for (const CastVote& vote : election.votes)
-        byVoter[vote.voter].push_back(jsonObject({{"round", jsonOf(vote.round)},
-                                                  {"for", jsonServer(vote.candidate)},
-                                                  {"zxid", jsonOf(vote.zxid)},
-                                                  {"epoch", jsonOf(vote.epoch)}}));
-    JsonMembers voters;
-    for (const auto& [voter, votes] : byVoter) voters.emplace_back(std::to_string(voter), jsonJoined(votes, '[', ']'));
-    return jsonObject(voters);
+        byVoter[vote.voter].push_back(QJsonObject({{"round", jsonOf(vote.round)},
+                                                   {"for", jsonServer(vote.candidate)},
+                                                   {"zxid", jsonOf(vote.zxid)},
+                                                   {"epoch", jsonOf(vote.epoch)}}));
+    QJsonObject voters;
+    for (const auto& [voter, votes] : byVoter) voters.insert(QString::number(voter), votes);
+    return voters;
 }
 
 Json learnerJson(const LearnerSync& sync) {
     return jsonItem({{"server", jsonServer(sync.server)},
                      {"at", jsonOf(sync.at)},
-                     {"sync", sync.sync == SyncMode::None ? "null" : jsonText(syncName(sync.sync))},
+                     {"sync", sync.sync == SyncMode::None ? Json() : jsonText(syncName(sync.sync))},
                      {"had", jsonOf(sync.had)},
                      {"got", jsonOf(sync.got)},
                      {"serves_from", jsonOf(sync.servesFrom)}},
@@ -154,7 +121,7 @@ Json learnerJson(const LearnerSync& sync) {
 }
 
 Json electionJson(const Election& election) {
-    return jsonItem({{"decided", election.beganEarlier ? "null" : jsonOf(election.decided)},
+    return jsonItem({{"decided", election.beganEarlier ? Json() : jsonOf(election.decided)},
                      {"round", jsonOf(election.round)},
                      {"leader", jsonServer(election.leader)},
                      {"epoch", jsonOf(election.epoch)},
@@ -174,8 +141,8 @@ Json periodJson(const LeaderlessPeriod& period) {
                      {"stalled_from", jsonOf(period.stalledFrom)},
                      {"before", jsonServer(period.before)},
                      {"after", jsonServer(period.after)},
-                     {"open", jsonFlag(period.isOpen)},
-                     {"may_have_ended_earlier", jsonFlag(period.isUpperBound)},
+                     {"open", period.isOpen},
+                     {"may_have_ended_earlier", period.isUpperBound},
                      {"only_for", jsonList(period.onlyFor, jsonServer)},
                      {"to_certainty", jsonOf(period.end)}},
                     period.begin);
@@ -185,7 +152,7 @@ Json pauseJson(const Pause& pause) {
     return jsonItem({{"server", jsonServer(pause.server)},
                      {"from", jsonOf(pause.from)},
                      {"to", jsonOf(pause.to)},
-                     {"may_have_begun_earlier", jsonFlag(pause.isLowerBound)}},
+                     {"may_have_begun_earlier", pause.isLowerBound}},
                     pause.evidence);
 }
 
@@ -196,7 +163,7 @@ Json sessionEndJson(SessionEnd why, bool isOpen) {
         case SessionEnd::Forgotten: return jsonText("forgotten: the data were wiped");
         case SessionEnd::Unknown: break;
     }
-    return isOpen ? jsonText("open at the end") : "null";
+    return isOpen ? jsonText("open at the end") : Json();
 }
 
 Json sessionJson(const SessionHistory& session, bool hasAllLogs) {
@@ -214,16 +181,16 @@ Json sessionJson(const SessionHistory& session, bool hasAllLogs) {
 }
 
 Json epochJson(const EpochTransactions& epoch) {
-    JsonMembers kinds;
-    for (const auto& [kind, count] : epoch.kinds) kinds.emplace_back(kind, jsonOf(count));
-    return jsonObject({{"epoch", jsonOf(epoch.epoch)}, {"last", jsonOf(epoch.last)}, {"kinds", jsonObject(kinds)}});
+    QJsonObject kinds;
+    for (const auto& [kind, count] : epoch.kinds) kinds.insert(QString::fromStdString(kind), jsonOf(count));
+    return QJsonObject({{"epoch", jsonOf(epoch.epoch)}, {"last", jsonOf(epoch.last)}, {"kinds", kinds}});
 }
 
 Json neverCommittedJson(const NeverCommitted& range) {
     return jsonItem({{"server", jsonServer(range.server)},
                      {"from", jsonOf(range.from)},
                      {"to", jsonOf(range.to)},
-                     {"still_on_disk", range.stillOnDisk ? jsonFlag(*range.stillOnDisk) : "null"}},
+                     {"still_on_disk", range.stillOnDisk ? *range.stillOnDisk : Json()}},
                     range.evidence);
 }
 
@@ -246,7 +213,7 @@ Json lostContactJson(const LostContact& lost) {
     return jsonItem({{"server", jsonServer(lost.server)},
                      {"at", jsonOf(lost.at)},
                      {"peer", jsonServer(lost.peer)},
-                     {"timeout", jsonFlag(lost.isTimeout)},
+                     {"timeout", lost.isTimeout},
                      {"reason", jsonIfKnown(lost.reason)}},
                     lost.evidence);
 }
@@ -294,12 +261,12 @@ Json causeJson(const IncidentRemarks::LikelyCause& cause) {
 }
 
 Json countsJson(const LineCounts& counts) {
-    return jsonObject({{"read", jsonOf(counts.lines)},
-                       {"zookeeper", jsonOf(counts.zooKeeper)},
-                       {"client", jsonOf(counts.client)},
-                       {"not_understood", jsonOf(counts.notUnderstood)},
-                       {"of_no_known_server", jsonOf(counts.unattributed)},
-                       {"dropped_facts", jsonOf(counts.droppedFacts)}});
+    return QJsonObject({{"read", jsonOf(counts.lines)},
+                        {"zookeeper", jsonOf(counts.zooKeeper)},
+                        {"client", jsonOf(counts.client)},
+                        {"not_understood", jsonOf(counts.notUnderstood)},
+                        {"of_no_known_server", jsonOf(counts.unattributed)},
+                        {"dropped_facts", jsonOf(counts.droppedFacts)}});
 }
 
 }  // namespace
@@ -307,28 +274,28 @@ Json countsJson(const LineCounts& counts) {
 std::string incidentJson(const Incident& incident, const IncidentRemarks& remarks) {
     const bool hasAllLogs = std::ranges::all_of(incident.servers, &ServerHistory::hasLog);
     const auto session = [&](const SessionHistory& history) { return sessionJson(history, hasAllLogs); };
-    return jsonObject({{"begin", jsonOf(incident.begin)},
-                       {"end", jsonOf(incident.end)},
-                       {"zone_known", jsonFlag(incident.hasZone)},
-                       {"servers", serversJson(incident)},
-                       {"elections", jsonList(incident.elections, electionJson)},
-                       {"without_leader", jsonList(incident.withoutLeader, periodJson)},
-                       {"paused", jsonList(incident.paused, pauseJson)},
-                       {"sessions", jsonList(incident.sessions, session)},
-                       {"transactions", incident.stored ? jsonList(incident.stored->epochs, epochJson) : "null"},
-                       {"never_committed", jsonList(incident.neverCommitted, neverCommittedJson)},
-                       {"refused", jsonList(incident.refused, refusedJson)},
-                       {"slow_fsyncs", jsonList(incident.slowFsyncs, fsyncJson)},
-                       {"lost_contacts", jsonList(incident.lostContacts, lostContactJson)},
-                       {"void_expiries", jsonList(incident.voidExpiries, voidExpiryJson)},
-                       {"troubles", jsonList(incident.troubles, troubleJson)},
-                       {"problems", jsonList(incident.problems, problemJson)},
-                       {"unexplained", jsonList(incident.unexplained.quotes, quoteJson)},
-                       {"unexplained_count", jsonOf(incident.unexplained.records)},
-                       {"likely_causes", jsonList(remarks.causes, causeJson)},
-                       {"warnings", jsonList(remarks.warnings, jsonText)},
-                       {"line_counts", countsJson(incident.counts)}}) +
-           '\n';
+    const QJsonObject all({{"begin", jsonOf(incident.begin)},
+                           {"end", jsonOf(incident.end)},
+                           {"zone_known", incident.hasZone},
+                           {"servers", serversJson(incident)},
+                           {"elections", jsonList(incident.elections, electionJson)},
+                           {"without_leader", jsonList(incident.withoutLeader, periodJson)},
+                           {"paused", jsonList(incident.paused, pauseJson)},
+                           {"sessions", jsonList(incident.sessions, session)},
+                           {"transactions", incident.stored ? jsonList(incident.stored->epochs, epochJson) : Json()},
+                           {"never_committed", jsonList(incident.neverCommitted, neverCommittedJson)},
+                           {"refused", jsonList(incident.refused, refusedJson)},
+                           {"slow_fsyncs", jsonList(incident.slowFsyncs, fsyncJson)},
+                           {"lost_contacts", jsonList(incident.lostContacts, lostContactJson)},
+                           {"void_expiries", jsonList(incident.voidExpiries, voidExpiryJson)},
+                           {"troubles", jsonList(incident.troubles, troubleJson)},
+                           {"problems", jsonList(incident.problems, problemJson)},
+                           {"unexplained", jsonList(incident.unexplained.quotes, quoteJson)},
+                           {"unexplained_count", jsonOf(incident.unexplained.records)},
+                           {"likely_causes", jsonList(remarks.causes, causeJson)},
+                           {"warnings", jsonList(remarks.warnings, jsonText)},
+                           {"line_counts", countsJson(incident.counts)}});
+    return QJsonDocument(all).toJson().toStdString();
 }
 
 }  // namespace zab::real

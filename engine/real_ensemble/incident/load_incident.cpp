@@ -7,8 +7,8 @@
 
 namespace zab::real {
 
-Slices<LoadedIncident> loadIncidentInSlices(std::vector<std::string> paths, ReadProgress progress) {
-    LogReading reading = co_await readLogsInSlices(paths, progress);
+Slices<LoadedIncident> loadIncidentInSlices(std::vector<std::string> paths, ReadProgress progress, QString encoding) {
+    LogReading reading = co_await readLogsInSlices(paths, progress, encoding);
     LoadedIncident loaded{{}, std::move(reading.problem), std::move(reading.warnings)};
     if (loaded.problem) co_return loaded;
     const std::vector<std::string> folders = std::move(reading.facts.dataDirectories);
@@ -21,8 +21,9 @@ Slices<LoadedIncident> loadIncidentInSlices(std::vector<std::string> paths, Read
     co_return loaded;
 }
 
-LoadedIncident loadIncident(const std::vector<std::string>& paths, const ReadProgress& progress) {
-    return finishSlices(loadIncidentInSlices(paths, progress));
+LoadedIncident loadIncident(const std::vector<std::string>& paths, const ReadProgress& progress,
+                            const QString& encoding) {
+    return finishSlices(loadIncidentInSlices(paths, progress, encoding));
 }
 
 Slices<LoadedIncident> loadIncidentFromText(std::string text, std::string name) {

@@ -16,8 +16,10 @@ struct LoadedIncident {
     [[nodiscard]] bool hasContent() const { return incident.counts.hasContent() || incident.stored != nullptr; }
 };
 
-LoadedIncident loadIncident(const std::vector<std::string>& paths, const ReadProgress& progress = {});
-Slices<LoadedIncident> loadIncidentInSlices(std::vector<std::string> paths, ReadProgress progress);
+LoadedIncident loadIncident(const std::vector<std::string>& paths, const ReadProgress& progress = {},
+                            const QString& encoding = {});
+Slices<LoadedIncident> loadIncidentInSlices(std::vector<std::string> paths, ReadProgress progress,
+                                            QString encoding = {});
 Slices<LoadedIncident> loadIncidentFromText(std::string text, std::string name);
 
 }  // namespace zab::real

@@ -32,8 +32,9 @@ void listServers(Incident& incident, ServerLogs& logs, const std::vector<ServerC
     constexpr std::size_t kMostServers = 255;  // ZooKeeper's own limit; damaged lines could name any number
     std::map<MyId, ServerHistory> servers;
     for (std::size_t i = 0; i < logs.size(); ++i)
-        servers[logs[i].id] = {logs[i].id,      false,     true, logs[i].identity, logs[i].files,
-                               logs[i].release, clocks[i], {},   logs[i].name,     logs[i].isStandalone};
+        servers[logs[i].id] = {logs[i].id,        false,     true, logs[i].identity, logs[i].files,
+                               logs[i].release,   clocks[i], {},   logs[i].name,     logs[i].isStandalone,
+                               logs[i].clockJumps};
     const auto mention = [&](MyId id, const LogFact& fact) {
         if (id < 0 || servers.contains(id) || servers.size() >= kMostServers) return;
         servers[id].id = id;
@@ -69,6 +70,8 @@ void copyPlainFacts(Incident& incident, const ServerLogs& logs) {
     for (const ServerLog& log : logs) {
         for (const LogFact& fact : log.facts) {
             if (fact.kind == FactKind::Setting) copySetting(incident, fact);
+            if (fact.kind == FactKind::ElectionTook && fact.number > incident.longestElection.ms)
+                incident.longestElection = {log.id, fact.number, loggedIn(fact)};
             if (fact.kind == FactKind::SlowFsync)
                 incident.slowFsyncs.push_back({log.id, fact.stamp, fact.number, loggedIn(fact)});
             if (fact.kind == FactKind::Trouble)

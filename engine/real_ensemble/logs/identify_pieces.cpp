@@ -143,14 +143,6 @@ void giveStandIns(LogPieces& pieces) {
     }
 }
 
-/// Two copies of one log, such as a file and the console, have lines of the same millisecond.
-bool sharesAStamp(const LogPiece& a, const LogPiece& b) {
-    std::set<WallTime> stamps{a.firstStamp, a.lastStamp};
-    for (const LogFact& fact : a.facts) stamps.insert(fact.stamp);
-    return stamps.contains(b.firstStamp) || stamps.contains(b.lastStamp) ||
-           std::ranges::any_of(b.facts, [&](const LogFact& fact) { return stamps.contains(fact.stamp); });
-}
-
 /// Hosts or containers that log the same id at the same time are two servers. Merged, they would seem to crash.
 void separateTwins(LogPieces& pieces) {
     std::map<MyId, std::map<std::string, const LogPiece*>> longest;  // by id and origin

@@ -186,6 +186,7 @@ ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
                 piece->isStandalone || (log.isStandalone && piece->identity.certainty != Certainty::Logged);
         }
         if (before == nullptr || piece->identity.certainty < log.identity.certainty) log.identity = piece->identity;
+        if (piece->jump) log.clockJumps.push_back(*piece->jump);
         if (!piece->release.empty()) log.release = piece->release;
         log.hasZone = log.hasZone && piece->hasZone;
         if (std::ranges::find(log.files, piece->file) == log.files.end()) log.files.push_back(piece->file);

@@ -4,10 +4,12 @@
 #include "engine/real_ensemble/logs/log_collector.h"
 
 #include "engine/real_ensemble/logs/prose.h"
-#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "engine/real_ensemble/logs/text/text_scan.h"
 
+#include <QString>
+
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace zab::real {
@@ -57,15 +59,15 @@ bool looksLikeRecord(std::string_view text) {
 void LogCollector::beginFile(const std::string& name, bool meantAsLog) {
     m_isMeantAsLog = meantAsLog;
     m_path = name;
-    m_file = asValidUtf8(name);
+    m_file = QString::fromStdString(name).toStdString();  // A name need not be UTF-8.
     m_fileCounts = {};
     m_firstNotUnderstood = {};
     m_hasZeros = false;
 }
 
-void LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
+bool LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
     closeSources();
-    if (!m_fileCounts.hasContent() && !countsAnyway) return;
+    if (!m_fileCounts.hasContent() && !countsAnyway) return false;
     // A line with several records has been counted for each.
     m_fileCounts.zooKeeper = std::min(m_fileCounts.zooKeeper, m_fileCounts.lines);
     m_fileCounts.notUnderstood = std::min(m_fileCounts.notUnderstood, m_fileCounts.lines - m_fileCounts.zooKeeper);
@@ -81,6 +83,7 @@ void LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
     counts.unattributed += m_fileCounts.unattributed;
     if (!m_facts.firstNotUnderstood) m_facts.firstNotUnderstood = m_firstNotUnderstood;
     m_facts.files.push_back(m_path);
+    return true;
 }
 
 LogFacts LogCollector::finish() {
@@ -88,7 +91,9 @@ LogFacts LogCollector::finish() {
     m_facts.unexplained = m_errors.finish();
     std::erase_if(m_pieces, [](const LogPiece& piece) { return piece.isGivenUp; });
     for (LogPiece& piece : m_pieces) piece.facts = piece.drafts.finish(piece.file);
+    undoClockJumps(m_pieces);
     identifyLogPieces(m_pieces);
+    moveFilesBehindClockJumps(m_pieces);
     m_facts.problems = m_problems.finish(m_pieces, m_facts.counts.client > 0);
     m_facts.servers = joinLogPieces(m_pieces);
     return std::move(m_facts);
@@ -325,11 +330,13 @@ void LogCollector::beginInterleaving(Source& source) {
     source.isInterleaved = true;
     LogLineParser parser;
     LogMatch match;
+    std::set<MyId> seen;
     for (PieceWriter& writer : source.writers) {
         LogPiece& piece = writer.piece();
+        const bool isFirstOfServer = seen.insert(piece.id).second;
         const auto isGuessed = [&](const FactDraft& draft) {
-            // The next line with an id follows a start within milliseconds.
-            if (draft.fact.kind == FactKind::Started) return false;
+            // A start names no server. Before a server's first line it does no harm, but later it would be a restart.
+            if (draft.fact.kind == FactKind::Started && isFirstOfServer && !draft.beforeNumber) return false;
             const LogLine line = parser.parse(piece.drafts.lineOf(draft));
             return line.id == kNoServer && !(matchLogMessage(line.message, match) && match.me != kNoServer);
         };

@@ -18,8 +18,8 @@ public:
     void addLine(std::string_view text, std::int64_t number, bool isClean = false);
     /// Whether the file has had zero bytes, and no record so far.
     bool looksBinary() const { return m_hasZeros && m_fileCounts.zooKeeper == 0; }
-    /// A file with nothing of ZooKeeper counts only if `countsAnyway`.
-    void endFile(std::int64_t bytes, bool countsAnyway);
+    /// A file with nothing of ZooKeeper counts only if `countsAnyway`. Returns whether it counts.
+    bool endFile(std::int64_t bytes, bool countsAnyway);
     LogFacts finish();
 
 private:

@@ -80,6 +80,12 @@ struct LogFact : FactValues {
     LineRef line = {}, before = {};
 };
 
+/// The stamps of a log go back here, although its lines go on. All later stamps have been moved forward by `ms`.
+struct ClockJump {
+    std::int64_t ms = 0;
+    Evidence evidence;
+};
+
 /// Everything that one server wrote, in any number of files.
 struct ServerLog {
     MyId id = kNoServer;        ///< if `identity` is Unknown, a stand-in that no line of the input mentions
@@ -92,6 +98,7 @@ struct ServerLog {
     WallTime firstStamp = 0, lastStamp = 0;
     LineRef firstLine, lastLine;
     std::vector<LogFact> facts;  ///< in the order in which they were written
+    std::vector<ClockJump> clockJumps;
 };
 
 struct LineCounts {
@@ -116,6 +123,7 @@ struct FoundProblem {
     std::int64_t times = 0;
     std::vector<std::string> quotes = {};  ///< of the first record: its message, exception and root cause
     Evidence evidence = {};
+    std::vector<MyId> peers = {};  ///< the other servers that the records name
     bool isClients = false;
     bool isPersistent = false;  ///< the course of events shows that each new attempt failed in this way
 };

@@ -3,10 +3,10 @@
 #include "engine/real_ensemble/logs/log_piece.h"
 
 #include "engine/core/base/utf8.h"
-#include "engine/real_ensemble/logs/text/legacy_text.h"
 #include "engine/real_ensemble/logs/text/text_scan.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zab::real {
 
@@ -37,8 +37,6 @@ void appendQuotable(std::string& result, std::string_view text) {
         if (text.size() > kLongestQuote) result.append(kEllipsis);
         return;
     }
-    const std::string valid = asValidUtf8(text.substr(0, 2 * kLongestQuote));
-    text = valid;
     const std::size_t limit = result.size() + kLongestQuote;
     while (!text.empty() && result.size() < limit) {
         if (const std::string_view run = text.substr(0, std::min<std::size_t>(64, limit - result.size()));
@@ -67,6 +65,13 @@ LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_v
 }
 
 std::string_view addressWithoutPort(std::string_view address) { return address.substr(0, address.rfind(':')); }
+
+bool sharesAStamp(const LogPiece& a, const LogPiece& b) {
+    std::set<WallTime> stamps{a.firstStamp, a.lastStamp};
+    for (const LogFact& fact : a.facts) stamps.insert(fact.stamp);
+    return stamps.contains(b.firstStamp) || stamps.contains(b.lastStamp) ||
+           std::ranges::any_of(b.facts, [&](const LogFact& fact) { return stamps.contains(fact.stamp); });
+}
 
 bool saysTheSame(const LogFact& a, const LogFact& b) {
     return saysTheSame(a, a.text, b, b.text) && a.servers == b.servers;

@@ -29,6 +29,8 @@ struct LogPiece {
     bool hasZone = true, isStandalone = false;
     bool isGivenUp = false;  ///< its lines may be those of several servers
     WallTime firstStamp = 0, lastStamp = 0;
+    WallTime movedBy = 0;           ///< This has been added to all its stamps, because a clock went back earlier.
+    std::optional<ClockJump> jump;  ///< just before its first line
     LineRef firstLine;
     std::int64_t records = 0, lastNumber = 0;
     std::string lastText;  ///< not yet a SourceLine, since nearly every line replaces it
@@ -47,11 +49,17 @@ constexpr std::size_t kLongestQuote = 1000;
 std::string quotableText(std::string_view text);
 void appendQuotable(std::string& result, std::string_view text);
 LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_view text);
+/// Two copies of one log, such as a file and the console, have lines of the same millisecond.
+bool sharesAStamp(const LogPiece& a, const LogPiece& b);
 /// Whether two facts say the same, at whatever time and in whatever form. A client's port does not count.
 bool saysTheSame(const LogFact& a, const LogFact& b);
 bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB);
 std::string_view addressWithoutPort(std::string_view address);
 
+/// Finds where a clock went back within a file, and moves the pieces behind that place forward.
+void undoClockJumps(LogPieces& pieces);
+/// Also moves the later files of each such server. The pieces must have their ids.
+void moveFilesBehindClockJumps(LogPieces& pieces);
 /// Gives an id to each piece that did not log one: that of its neighbors, of its name, or a stand-in.
 void identifyLogPieces(LogPieces& pieces);
 /// Puts each server's pieces in order, and removes duplicate facts.

@@ -124,8 +124,8 @@ private:
 
 class LogFileReader {
 public:
-    LogFileReader(LogReading& reading, const ReadProgress& progress, std::int64_t total)
-        : m_reading(reading), m_progress(progress), m_total(total) {}
+    LogFileReader(LogReading& reading, const ReadProgress& progress, std::int64_t total, QString encoding)
+        : m_reading(reading), m_progress(progress), m_total(total), m_encoding(std::move(encoding)) {}
 
     Slices<> read(const LogFile& file) {
         const std::int64_t before = m_done;
@@ -199,7 +199,7 @@ private:
     Slices<> readLines(const std::string& path, bool matters, const ByteSource& source) {
         collector.beginFile(path, matters);
         LineJoiner joiner(collector);
-        LineStream stream([&](std::string_view line) { joiner.addLine(line, stream.isLineClean()); });
+        LineStream stream([&](std::string_view line) { joiner.addLine(line, stream.isLineClean()); }, m_encoding);
         while (stream.damage().empty() && (matters || !collector.looksBinary())) {
             if (!goesOn()) {
                 m_reading.problem = {ReadProblem::Kind::Canceled, path, {}};
@@ -213,7 +213,9 @@ private:
         stream.finish();
         joiner.finish();
         const bool isBinary = collector.looksBinary();
-        collector.endFile(stream.bytes(), matters && !isBinary);
+        const bool counts = collector.endFile(stream.bytes(), matters && !isBinary);
+        if (const std::int64_t line = stream.firstUndecodedLine(); counts && line > 0)
+            m_reading.warnings.push_back({ReadProblem::Kind::Undecoded, path, std::to_string(line)});
         if (!stream.damage().empty())
             m_reading.warnings.push_back({ReadProblem::Kind::DamagedGzip, path, stream.damage()});
         else if (isBinary && matters) warn(path, QT_TRANSLATE_NOOP("Logs", "It is not text, gzip, zip or tar"));
@@ -234,6 +236,7 @@ private:
     LogReading& m_reading;
     const ReadProgress& m_progress;
     std::int64_t m_total, m_done = 0;
+    QString m_encoding;
     std::chrono::steady_clock::time_point m_nextReport;
     std::string m_chunk;
     int m_archivedFiles = 0;
@@ -242,7 +245,8 @@ private:
 
 }  // namespace
 
-Slices<LogReading> readLogsInSlices(const std::vector<std::string>& paths, const ReadProgress& progress) {
+Slices<LogReading> readLogsInSlices(const std::vector<std::string>& paths, const ReadProgress& progress,
+                                    QString encoding) {
     LogReading reading;
     LogSearch search(reading, progress);
     for (const std::string& path : paths)
@@ -250,7 +254,7 @@ Slices<LogReading> readLogsInSlices(const std::vector<std::string>& paths, const
     std::int64_t total = 0;
     for (const LogFile& file : search.logs) total += file.size;
     if (std::ranges::any_of(search.logs, [](const LogFile& file) { return file.size < 0; })) total = 0;
-    LogFileReader reader(reading, progress, total);
+    LogFileReader reader(reading, progress, total, std::move(encoding));
     for (const LogFile& file : search.logs)
         if (!reading.problem) co_await reader.read(file);
     if (reading.problem) co_return reading;

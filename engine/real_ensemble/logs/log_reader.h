@@ -5,6 +5,8 @@
 #include "engine/core/base/slices.h"
 #include "engine/real_ensemble/logs/log_facts.h"
 
+#include <QString>
+
 #include <functional>
 #include <string_view>
 
@@ -14,8 +16,8 @@ namespace zab::real {
 using ReadProgress = std::function<bool(std::int64_t done, std::int64_t total)>;
 
 struct ReadProblem {
-    enum class Kind : std::uint8_t { Missing, Unreadable, DamagedGzip, Canceled } kind = Kind::Missing;
-    std::string path, reason;  ///< reason: the system's words
+    enum class Kind : std::uint8_t { Missing, Unreadable, DamagedGzip, Undecoded, Canceled } kind = Kind::Missing;
+    std::string path, reason;  ///< reason: the system's words, or the number of the first line that is Undecoded
 };
 
 struct LogReading {
@@ -24,9 +26,10 @@ struct LogReading {
     std::vector<ReadProblem> warnings;   ///< files that were skipped or only partly read
 };
 
-/// "-" is standard input.
+/// "-" is standard input. `encoding` is as for files::TextDecoder.
 LogReading readLogs(const std::vector<std::string>& paths, const ReadProgress& progress = {});
-Slices<LogReading> readLogsInSlices(const std::vector<std::string>& paths, const ReadProgress& progress);
+Slices<LogReading> readLogsInSlices(const std::vector<std::string>& paths, const ReadProgress& progress,
+                                    QString encoding = {});
 /// For pasted text. `name` stands for the file in citations.
 LogFacts readLogText(std::string_view text, const std::string& name);
 Slices<LogFacts> readLogTextInSlices(std::string_view text, const std::string& name);

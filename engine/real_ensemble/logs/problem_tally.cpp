@@ -19,6 +19,18 @@ void mergeProblems(FoundProblem& all, FoundProblem more) {
     all.times += more.times;
     all.to = std::max(all.to, more.to);
     for (const MyId id : more.servers) addServerOnce(all.servers, id);
+    for (const MyId id : more.peers) addServerOnce(all.peers, id);
+}
+
+/// The number behind the problem's KnownProblem::beforePeer.
+MyId peerIn(std::string_view text, const KnownProblem& problem) {
+    for (const std::string_view words : splitAt('|', problem.beforePeer)) {
+        const std::size_t at = words.empty() ? scan::kNowhere : text.find(words);
+        if (at == scan::kNowhere) continue;
+        std::string_view rest = text.substr(at + words.size());
+        if (std::int64_t id = 0; scan::takeNumber(rest, id)) return id;
+    }
+    return kNoServer;
 }
 
 /// The first number that "ms" follows; 0 if there is none.
@@ -69,6 +81,7 @@ void ProblemTally::add(const RecordSigns::Reading& reading, const OpenRecord& re
         found.isClients = found.isClients || reading.isClients;
         if (piece != nullptr) found.from = piece->lastStamp;
     }
+    addServerOnce(found.peers, peerIn(record.parts().front().text, *reading.problem));
     if (piece != nullptr) found.to = piece->lastStamp;
     else if (reading.isServers) addServerOnce(found.servers, record.id);
 }
@@ -97,7 +110,11 @@ std::vector<FoundProblem> ProblemTally::finish(const LogPieces& pieces, bool has
         FoundProblem merged = std::move(records->second.ofOthers);
         for (auto& [serial, found] : records->second.ofPieces) {
             const auto piece = std::ranges::lower_bound(pieces, serial, {}, &LogPiece::serial);
-            if (piece != pieces.end() && piece->serial == serial) addServerOnce(found.servers, piece->id);
+            if (piece != pieces.end() && piece->serial == serial) {
+                addServerOnce(found.servers, piece->id);
+                for (std::optional<WallTime>* time : {&found.from, &found.to})
+                    if (*time) **time += piece->movedBy;
+            }
             mergeProblems(merged, std::move(found));
         }
         if (known->needsClientLog && !hasClientLog) continue;

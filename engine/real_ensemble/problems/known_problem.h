@@ -38,6 +38,8 @@ struct KnownProblem {     // NOLINT(clang-analyzer-optin.performance.Padding): a
     std::string_view explains = {};
     std::string_view ruledOutBy = {};       ///< a row that shows that this one is not about ZooKeeper
     const char* persistentCause = nullptr;  ///< replaces `cause` if FoundProblem::isPersistent
+    /// One of these texts, which '|' separates, comes before the id of the other server in the message.
+    std::string_view beforePeer = {};
 };
 
 /// Who wrote a record, and what it was doing.

@@ -56,7 +56,8 @@ constexpr KnownProblem kLinkProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "This is normal until that server has started. If it runs, read its log, and check where it listens: a name that resolves to 127.0.0.1 or 127.0.1.1 on its own host keeps the others out."),
-     .setting = "server.N"},
+     .setting = "server.N",
+     .beforePeer = "channel to "},
     {.id = "peer-hangs-up",
      .harm = Harm::Follows,
      .signs = "Connection broken for id & EOFException|Connection reset|Channel eof",
@@ -78,7 +79,8 @@ constexpr KnownProblem kLinkProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "That is normal once. If the election never ends, the other server cannot connect back: check its log and DNS. Before 3.5.8 and 3.6.1, 0.0.0.0 in a server line causes this (ZOOKEEPER-2164), and restarting the leader may help."),
-     .setting = "server.N"},
+     .setting = "server.N",
+     .beforePeer = "connection: (|--> sid:"},
     {.id = "peer-unreachable",
      .harm = Harm::Follows,
      .signs = "Cannot open channel to|Cannot open secure channel to",
@@ -87,7 +89,8 @@ constexpr KnownProblem kLinkProblems[] = {
          "Incident",
          "Check that the other host is up, that its address in the server line is right, and that no firewall or security group blocks its two ports, usually 2888 and 3888."),
      .setting = "server.N",
-     .isVague = true},
+     .isVague = true,
+     .beforePeer = "channel to "},
     {.id = "learner-hung-up",
      .harm = Harm::Follows,
      .signs = "Unexpected exception in LearnerHandler|causing shutdown while sock still open & EOFException|"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/incidents/summary.h"
 
-#include "engine/real_ensemble/logs/text/legacy_text.h"
+#include "engine/core/files/text_encoding.h"
 #include "ui/words/incidents/summary_words.h"
 #include "ui/words/text/real_words.h"
 
@@ -66,9 +66,30 @@ SummarySection warningSection(const Incident& incident) {
               {Certainty::Unknown, {incident.firstNotUnderstood}}}}};
 }
 
+/// The end of daylight saving time has a known size. Of any other jump, a log shows only a part.
+const ClockJump* jumpOfUnknownSize(const Incident& incident) {
+    constexpr std::int64_t kHourMs = 3'600'000;
+    for (const ServerHistory& server : incident.servers)
+        for (const ClockJump& jump : server.clockJumps)
+            if (jump.ms != kHourMs) return &jump;
+    return nullptr;
+}
+
+SummarySection clockWarningSection(const ClockJump& jump) {
+    return {QCoreApplication::translate("Incident", "A clock was set back"),
+            {{QCoreApplication::translate(
+                  "Incident",
+                  "The logs do not show exactly how far, so the order of events and this summary may be wrong."),
+              {Certainty::Unknown, jump.evidence.lines}}}};
+}
+
 Summary finishedSummary(Summary summary, const Incident& incident) {
     summary.hasWarning = isMuchNotUnderstood(incident.counts);
     if (summary.hasWarning) summary.sections.insert(summary.sections.begin(), warningSection(incident));
+    else if (const ClockJump* jump = jumpOfUnknownSize(incident)) {
+        summary.hasWarning = true;
+        summary.sections.insert(summary.sections.begin(), clockWarningSection(*jump));
+    }
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)
         for (SummaryLine& finding : section.findings) dropRepeatedLines(finding.evidence);
@@ -94,7 +115,7 @@ Summary summarize(const LoadedIncident& loaded) {
 }
 
 QString problemText(const ReadProblem& problem) {
-    const QString path = inputText(asValidUtf8(problem.path), 400);
+    const QString path = inputText(problem.path, 400);
     QString reason = inputText(problem.reason);
     if (reason.endsWith('.')) reason.chop(1);
     switch (problem.kind) {
@@ -102,6 +123,12 @@ QString problemText(const ReadProblem& problem) {
             return QCoreApplication::translate("Incident", "There is no file or folder '%1'.").arg(path);
         case ReadProblem::Kind::DamagedGzip:
             return QCoreApplication::translate("Incident", "The gzip file '%1' is damaged or incomplete.").arg(path);
+        case ReadProblem::Kind::Undecoded:
+            return QCoreApplication::translate(
+                       "Incident",
+                       "Line %2 of '%1' has bytes that could not be decoded, so a cause may be "
+                       "missed: save the log as UTF-8, or name its encoding, as in --encoding %3.")
+                .arg(path, reason, files::offeredEncodings().first());
         case ReadProblem::Kind::Canceled: return QCoreApplication::translate("Incident", "Reading was canceled.");
         default: return QCoreApplication::translate("Incident", "Cannot read '%1': %2.").arg(path, reason);
     }

@@ -177,6 +177,10 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::ColdStart, "lessons/01-largest-id",
      QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs. The servers started and elected %1."),
      kDoubtAboutHealth},
+    {Cause::FirstElection, "lessons/01-largest-id",
+     QT_TRANSLATE_NOOP("Incident",
+                       "No fault shows in these logs. This is the first election of a new ensemble, and %1 won it."),
+     QT_TRANSLATE_NOOP("Incident", "Servers whose data directories were emptied look the same.")},
     {Cause::NothingWrong, "", QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs."), kDoubtAboutHealth},
     {Cause::TooLittle, "",
      QT_TRANSLATE_NOOP(
@@ -275,6 +279,13 @@ QString causeSentence(const Incident& incident, const Diagnosis& found, const QS
         text = paragraphText({text, QCoreApplication::translate("Incident", "%n elections failed, which took about %1.",
                                                                 nullptr, pluralCount(found.times))
                                         .arg(spanText(found.ms))});
+    }
+    constexpr std::int64_t kLongElectionMs = 10'000;
+    const bool isStart = found.cause == Cause::ColdStart || found.cause == Cause::FirstElection;
+    if (const ElectionWait& wait = incident.longestElection; isStart && wait.ms >= kLongElectionMs) {
+        const QString waited = QCoreApplication::translate(
+            "Incident", "%1 waited %2 for a leader, as a server does that starts long before a quorum is up.");
+        text = paragraphText({text, waited.arg(serversText(incident, {wait.server}), spanText(wait.ms))});
     }
     if (found.cause == Cause::LearnerDown && found.ms > 0)
         text = paragraphText(

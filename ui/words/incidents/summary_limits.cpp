@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace zab::real {
 namespace {
@@ -53,6 +54,29 @@ void addMissingLogs(const Incident& incident, std::vector<SummaryLine>& findings
         incident, Certainty::Unknown,
         QT_TRANSLATE_NOOP("Incident", "No line tells the server id of %1. The views and --json use a stand-in."),
         [](auto& s) { return isNameless(s) && !s.isStandalone ? &s.identity : nullptr; }, findings);
+}
+
+void addClockJumps(const Incident& incident, std::vector<SummaryLine>& findings) {
+    constexpr std::size_t kMostSizes = 5;
+    std::map<std::int64_t, std::pair<std::vector<MyId>, Evidence>> bySize;
+    for (const ServerHistory& server : incident.servers) {
+        for (const ClockJump& jump : server.clockJumps) {
+            if (bySize.size() == kMostSizes && !bySize.contains(jump.ms)) continue;
+            auto& servers = bySize.try_emplace(jump.ms, std::vector<MyId>(), jump.evidence).first->second.first;
+            if (std::ranges::count(servers, server.id) == 0) servers.push_back(server.id);
+        }
+    }
+    const char* sentence = QT_TRANSLATE_NOOP(
+        "Incident",
+        "The clock of %1 went back by about %2, as after daylight saving time or a correction. Later times here are moved forward by that much, so they differ from the log.");
+    for (const auto& [ms, jump] : bySize)
+        findings.push_back({filledText(sentence, {serversText(incident, jump.first), spanText(ms)}), jump.second});
+    if (bySize.empty()) return;
+    findings.push_back(
+        {QCoreApplication::translate(
+             "Incident",
+             "Durations across that change are uncertain, and ZabLab cannot tell from the epochs whether data was lost."),
+         {}});
 }
 
 void addClocks(const Incident& incident, std::vector<SummaryLine>& findings) {
@@ -137,6 +161,7 @@ void addLineCounts(const Incident& incident, std::vector<SummaryLine>& findings)
 
 SummarySection shortLimitSection(const Incident& incident) {
     SummarySection section{QCoreApplication::translate("Incident", "What the input cannot tell"), {}};
+    addClockJumps(incident, section.findings);
     if (incident.counts.notUnderstood + incident.counts.unattributed > 0) addLineCounts(incident, section.findings);
     return section;
 }
@@ -145,6 +170,7 @@ SummarySection limitSection(const Incident& incident, const std::vector<Incident
     SummarySection section{QCoreApplication::translate("Incident", "What the input cannot tell"), {}};
     addMissingLogs(incident, section.findings);
     addSlowStart(incident, incidentEvents, section.findings);
+    addClockJumps(incident, section.findings);
     addClocks(incident, section.findings);
     if (!incident.stored) {
         section.findings.push_back(

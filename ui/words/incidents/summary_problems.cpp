@@ -14,6 +14,9 @@ QString problemSentences(const Incident& incident, const Diagnosis& cause) {
     QStringList sentences{
         filledText(sentence, {cause.servers.empty() ? QCoreApplication::translate("Incident", "the server")
                                                     : serversText(incident, {cause.servers.front()})})};
+    if (!found.peers.empty())
+        sentences << QCoreApplication::translate("Incident", "The lines are about %1.")
+                         .arg(serversText(incident, found.peers));
     std::vector<MyId> others;
     addServers(others, found.servers);
     if (!cause.servers.empty()) std::erase(others, cause.servers.front());
