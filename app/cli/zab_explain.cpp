@@ -148,10 +148,11 @@ public:
                                    {"repairs", repairs}};
         }
         QJsonArray changes, story;
-        for (const StoryLine& line : storyForPrograms(*m_still.copyOfRun, m_explanation)) {
+        for (const StoryLine& line : m_explanation.story) {
             QJsonObject entry = jsonOf(line.fact);
             entry["afterUs"] = qint64{line.after.us};
             entry["repeats"] = line.repeats;
+            entry["leftOut"] = line.leftOut;
             story << entry;
         }
         for (const ChangeLine& line : m_explanation.changes) {

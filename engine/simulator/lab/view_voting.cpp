@@ -46,6 +46,11 @@ bool isQuorumFor(const ClusterView& view, const ServerView& server, const Server
     return isQuorum(configWith(view, voterListOf(server)), setOf(those));
 }
 
+std::optional<QuorumTerms> quorumTermsOf(const ClusterView& view, const ServerView& server, const ServerIds& those) {
+    if (std::ranges::none_of(view.servers, &ServerView::group)) return std::nullopt;
+    return quorumTermsOf(configWith(view, voterListOf(server)), setOf(those));
+}
+
 int quorumOfVoters(int voters) {
     EnsembleConfig config;
     config.members.resize(static_cast<std::size_t>(voters));

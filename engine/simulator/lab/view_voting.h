@@ -4,6 +4,7 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
+#include "engine/zookeeper/zab/quorum.h"
 #include "engine/zookeeper/zab/vote.h"
 
 namespace zab {
@@ -14,6 +15,8 @@ using ServerIds = std::vector<ServerId>;
 const ServerIds& voterListOf(const ServerView& server);
 
 bool isQuorumFor(const ClusterView& view, const ServerView& server, const ServerIds& those);
+/// Returns nothing unless the ensemble has groups or weights.
+std::optional<QuorumTerms> quorumTermsOf(const ClusterView& view, const ServerView& server, const ServerIds& those);
 /// The quorum of a plain ensemble with so many voters.
 int quorumOfVoters(int voters);
 

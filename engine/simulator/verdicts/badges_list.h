@@ -104,7 +104,7 @@ ZAB_CLAUSE(WriteWaits, (AnyOf), QT_TRANSLATE_NOOP("Verdict", "A write is waiting
 ZAB_CLAUSE(WriteCounts, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "A write is waiting for ACKs: %1 so far, %2 needed."))
 ZAB_CLAUSE(DoneWithoutAnswer, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 got no reply, but its write went through."))
 ZAB_CLAUSE(NoAnswer, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know whether its write went through."))
-ZAB_CLAUSE(WriteLeftBehind, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has a write that the leader, %2, does not have."))
+ZAB_CLAUSE(WriteLeftBehind, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "The leader, %2, does not have the end of %1's log."))
 
 // Old data, different answers
 ZAB_CLAUSE(ClientAhead, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 is rejecting %1 because %1 has seen newer data."))

@@ -61,7 +61,10 @@ ClauseId usualWordingOf(ClauseId id) {
         case ServesAlone: return KeepsLeading;
         case GotEmptyList: return GotList;
         case FilesDeleted: return DiskReplaced;
+        case StaysElected:
         case LeadsAgain: return KeptTurn;
+        case IsElectedNow: return PassedOn;
+        case HoldsRead: return Holds;
         case StaysOff: return WontServe;
         case DecidedToExpire: return NotHeard;
         case HasLostTurn: return BackWithoutTurn;

@@ -263,6 +263,9 @@ ZAB_CLAUSE(CallbackWaits, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's noti
 ZAB_CLAUSE(CallbackWaited, (Actor, Path, Time), QT_TRANSLATE_NOOP("Verdict", "%1's notification about %2 waited %3, because callbacks run one at a time."))
 ZAB_CLAUSE(BacklogIsDone, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Every running server has now logged and applied the writes up to %1."))
 ZAB_CLAUSE(DiscardedOfQuorum, (Servers, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and discarded writes that a quorum had logged, starting with %3."))
+ZAB_CLAUSE(HoldsRead, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 holds the read lock on %2."))
+ZAB_CLAUSE(StaysElected, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 is still the elected client for %2."))
+ZAB_CLAUSE(IsElectedNow, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 is the elected client for %2 now."))
 ZAB_CLAUSE(WentToBack, (Actor, Path, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 lost its place in line for %2, and now waits behind %3."))
 
 // Several writes with one fate
@@ -295,6 +298,13 @@ ZAB_CLAUSE(BecauseCleanedUp, (), QT_TRANSLATE_NOOP("Verdict", "%1, because the l
 ZAB_CLAUSE(BecauseNextInLine, (), QT_TRANSLATE_NOOP("Verdict", "%1, because it was next in line."))
 ZAB_CLAUSE(BecauseNoWriterAhead, (), QT_TRANSLATE_NOOP("Verdict", "%1, because readers share the lock and no writer is ahead of it."))
 ZAB_CLAUSE(AfterWaitForExpiry, (Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%3, but it had to wait %2 for %1's session to expire."))
+ZAB_CLAUSE(AfterHerd, (Number), QT_TRANSLATE_NOOP("Verdict", "%2, because it was next in line, but %1 waiters woke up for that."))
+ZAB_CLAUSE(UnlessSyncLimit, (Setting), QT_TRANSLATE_NOOP("Verdict", "%2, unless syncLimit (%1) ends the leadership first."))
+ZAB_CLAUSE(LeavesWith, (Servers), QT_TRANSLATE_NOOP("Verdict", "%2, and leaves it only with %1."))
+ZAB_CLAUSE(NeedsGroups, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "%3 (a quorum needs a majority by weight in %1 of the %2 groups)."),
+           QT_TRANSLATE_NOOP("Verdict", "%3 (a quorum needs more than half of the weight)."))
+ZAB_CLAUSE(HasGroups, (Text, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%4 (a majority by weight in groups %1; a quorum needs that in %2 of the %3 groups)."))
+ZAB_CLAUSE(HasWeight, (Number, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%4 (weight: %1 of %3; a quorum needs %2)."))
 ZAB_CLAUSE(OnReconnecting, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%3, but %1 was notified only when it reconnected to %2."))
 ZAB_CLAUSE(OnceForAll, (Actor, Number, Path), QT_TRANSLATE_NOOP("Verdict", "%4; %1 got one notification for %2 changes to %3."))
 ZAB_CLAUSE(AndSessionSurvived, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, but %1's session survived."))

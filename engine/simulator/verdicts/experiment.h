@@ -17,9 +17,8 @@ struct ResultLine : Change {
     EventId since = kNoEvent;   ///< The fact has been known since this event.
     EventId action = kNoEvent;  ///< the newest action of the reporting case; none for a change from the baseline
     bool isOfRequest = false;
-    bool isNews = true;          ///< It has become true since the last actions.
-    bool ledInRelease1 = false;  ///< See storyForPrograms().
-    bool isOfOldWatch = false;   ///< Its watch is left from an earlier experiment, or had fired before the fault.
+    bool isNews = true;         ///< It has become true since the last actions.
+    bool isOfOldWatch = false;  ///< Its watch is left from an earlier experiment, or had fired before the fault.
 };
 
 /// The Referee keeps a single Experiment, and reuses it when an action begins the next experiment.

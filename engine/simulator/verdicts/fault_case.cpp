@@ -4,6 +4,7 @@
 #include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/simulator/verdicts/cases.h"
 #include "engine/simulator/verdicts/members.h"
+#include "engine/simulator/verdicts/quorum_terms.h"
 
 #include <algorithm>
 
@@ -284,7 +285,9 @@ CaseResult FaultCase::judge(const CaseInput& h) {
         else if (hasReturned && !any(m_touched - nonmembers) && any(m_touched))
             result.clauses.push_back(clauseOf(isNewServer ? NotMemberYet : NotMembers, m_touched));
         else if (hasReturned && !m_recoveries.empty()) result.clauses.push_back(clauseOf(NoElection, leader));
-        else result.clauses.push_back(clauseOf(KeepsQuorum, leader, team.count(), quorumSize(config, team)));
+        else
+            result.clauses.push_back(
+                inQuorumTerms(clauseOf(KeepsQuorum, leader, team.count(), quorumSize(config, team)), config, team));
         if (any(takenAway) && !any(takenAway - nonmembers)) result.clauses.push_back(clauseOf(NotMembers, takenAway));
         addAbsent(result, h, takenAway);
         const ServerSet ends = h.record.experiment.lastAction().servers;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/obstacle.h"
 
+#include "engine/simulator/verdicts/quorum_terms.h"
+
 #include <algorithm>
 
 namespace zab {
@@ -26,8 +28,9 @@ std::optional<Clause> obstacleAtLeader(const Reach& reach, const Client& client,
     }
     if (!lacksAcks(reach, leader, *own)) return {};
     const AckTally acks = ackTally(reach.world.configOf(leader), own->other.get(), own->acks);
-    const Clause stuck = isConnecting ? clauseOf(ClauseId::SessionLacksAcks, client.id(), acks.counted, acks.needed)
-                                      : clauseOf(ClauseId::LacksAcks, own->txn->zxid, acks.counted, acks.needed);
+    const Clause counted = isConnecting ? clauseOf(ClauseId::SessionLacksAcks, client.id(), acks.counted, acks.needed)
+                                        : clauseOf(ClauseId::LacksAcks, own->txn->zxid, acks.counted, acks.needed);
+    const Clause stuck = inQuorumTerms(counted, reach.world.configOf(leader), own->acks);
     return reach.isReplaced(leader) && reach.workingLeader ? continued(stuck, ClauseId::UnderOldLeader, leader) : stuck;
 }
 
@@ -114,7 +117,8 @@ std::optional<Clause> obstacleToElection(const Reach& reach) {
     const EnsembleConfig& config = reach.world.configOf(firstOf(reach.up));
     const ServerSet running = votersOf(config, reach.up);
     if (!isQuorum(config, running)) {
-        const Clause tooFew = clauseOf(ClauseId::TooFewRun, running.count(), quorumSize(config, running));
+        const Clause tooFew =
+            inQuorumTerms(clauseOf(ClauseId::TooFewRun, running.count(), quorumSize(config, running)), config, running);
         const bool hasObservers =
             any(serversWith(reach.up, [&reach](ServerId s) { return reach.replica(s).isObserver(); }));
         return hasObservers ? continued(tooFew, ClauseId::WithoutObservers) : tooFew;
@@ -124,7 +128,8 @@ std::optional<Clause> obstacleToElection(const Reach& reach) {
         if (reach.linkedWith(s, running).count() > largest.count()) largest = reach.linkedWith(s, running);
     });
     if (isQuorum(config, largest)) return {};  // their zoo.cfg files differ
-    return clauseOf(ClauseId::TooFewLinked, largest.count(), quorumSize(config, largest));
+    return inQuorumTerms(clauseOf(ClauseId::TooFewLinked, largest.count(), quorumSize(config, largest)), config,
+                         largest);
 }
 
 std::optional<Clause> obstacleOf(const Reach& reach, ClientId id) {

@@ -76,16 +76,6 @@ bool outlastsItsRequest(ClauseId id) {
     return std::ranges::count(kIds, usualWordingOf(id)) > 0 || (WritesLost <= id && id <= WritesCommittedUntold);
 }
 
-bool isOfRelease1(ClauseId id) {
-    using enum ClauseId;
-    // clang-format off
-    constexpr std::array kNewer{
-        WriteTook, WriteWasQuick, HoldsUntilExpiry, BarrierBroke, JoinedAgain, BothHold, MissedElement, ZnodeIsGone,
-        FrozenButAlive, CutButAlive, FrozenReplaced, RefusesClients, DisksAreFull, RestartedAfterRemoval};
-    // clang-format on
-    return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > KeptPlace);
-}
-
 bool isUneventful(ClauseId id) {
     using enum ClauseId;
     // clang-format off

@@ -37,8 +37,6 @@ bool isAboutSetting(ClauseId id);
 bool outlastsItsRequest(ClauseId id);
 /// Whether the clause tells of a request that simply succeeded, or of something that is simply back to normal.
 bool isUneventful(ClauseId id);
-/// Whether version 1.0.0 could have the clause among its changes.
-bool isOfRelease1(ClauseId id);
 /// Whether the clause says how long writes stopped.
 bool isAboutOutage(ClauseId id);
 /// Whether the clause tells of a notification that had to wait for a new connection or for a callback.

@@ -364,4 +364,4 @@ ZAB_CLAUSE(NoPromiseOfEveryChange, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper d
 ZAB_CLAUSE(NoPromiseToHolder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a holder learns in time, or at all, that it has lost a lock: a holder does not watch its own znode."))
 ZAB_CLAUSE(NoPromiseOfTimelyExpiry, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a session ends on time: only a leader with a quorum ends it, and a new leader restarts its timeout."))
 ZAB_CLAUSE(NoPromiseOfSubtreeAcl, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that an ACL protects a subtree: ACLs are not inherited, and only the parent's ACL decides who may create or delete a znode."))
-ZAB_CLAUSE(NoPromiseOfHeadCount, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise to work whenever most servers are running: only voters count."))
+ZAB_CLAUSE(NoPromiseOfHeadCount, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise to work because observers are running: only voters count."))

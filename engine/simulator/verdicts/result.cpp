@@ -95,16 +95,6 @@ bool isCoveredBy(const Clause& line, Clause wider) {
     return line.isSameFact(wider);
 }
 
-/// Version 1.0.0 had no result for a client port or a slow processor, so there the previous result kept the lead.
-void markLeadsOfRelease1(std::vector<ResultLine>& lines, const CommandTraits& last) {
-    const bool hadNoResult =
-        last.part == CommandTraits::Part::ClientPort || last.part == CommandTraits::Part::Processing;
-    for (ResultLine& line : lines) {
-        line.ledInRelease1 = isOfRelease1(line.clause.id) && !isLateNotification(line.clause);
-        if (line.ledInRelease1 && !(hadNoResult && line.isNews)) return;
-    }
-}
-
 }  // namespace
 
 void Experiment::report(const Report& report, const Reach& reach) {
@@ -320,7 +310,6 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         nameOldSession(line, reach);
     }
     std::ranges::stable_sort(all, {}, &ResultLine::rank);
-    markLeadsOfRelease1(all, m_last);
     demoteFiller(all);
     leadWithNews(all, reach);
     for (auto line = all.begin() + (all.empty() ? 0 : 1); line != all.end(); ++line) {

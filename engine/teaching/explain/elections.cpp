@@ -244,6 +244,15 @@ Facts whyNewerLogLost(const Explainer& q, ServerId s, ServerId leader) {
     return (fact(won, HadNewerLog, s, leader, own->zxid, winner.zxid) + missed).attached();
 }
 
+Facts newerLogMissedBy(const Explainer& q, ServerId leader) {
+    Facts missed;
+    (q.up - only(leader)).forEach([&](ServerId s) {
+        const Facts lost = missed.empty() ? whyNewerLogLost(q, s, leader) : Facts();
+        if (lost.has(VoteCameLate) || lost.has(VoteCameEarly) || lost.has(BusyInElection)) missed = lost;
+    });
+    return missed;
+}
+
 Facts whyChosen(const Explainer& q, ServerId s) {
     if (q.replica(s).state() == ServerState::Looking) {
         const Event* changed = q.trace.newest({{K::VoteChanged, K::StateChanged}, s});

@@ -5,6 +5,7 @@
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/verdicts/obstacle.h"
+#include "engine/simulator/verdicts/quorum_terms.h"
 #include "engine/simulator/verdicts/replies.h"
 #include "engine/teaching/explain/explanation.h"
 
@@ -113,6 +114,10 @@ struct Explainer : Reach {
 
     ServerSet votersFor(ServerId s) const { return votersOf(world.configOf(s), all); }
     int needed(ServerId s, ServerSet have = {}) const { return quorumSize(world.configOf(s), have); }
+    /// The clause counts the servers `counted` toward the quorum of `s`.
+    Facts ofQuorum(const Clause& clause, ServerId s, ServerSet counted) const {
+        return {nullptr, inQuorumTerms(clause, world.configOf(s), counted)};
+    }
     /// Returns the voters on the leader's team, except those whose packets face a long wait for TCP to resend.
     ServerSet activeTeam(ServerId leader) const;
     /// Returns the server whose tree represents the ensemble, even if none is serving. It is 0 if none is running.

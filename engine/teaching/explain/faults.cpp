@@ -164,8 +164,9 @@ Facts Explainer::diskTrouble(ServerSet servers) const {
 Facts Explainer::lackOfQuorum(ServerId s) const {
     const ServerSet near = votersOf(world.configOf(s), linkedWith(s, up)), others = near - only(s);
     if (isQuorumFor(s, near)) return {};
-    return (any(others) ? fact(InTouchWithOnly, others, s, near.count(), needed(s, near))
-                        : fact(InTouchWithNobody, s, needed(s, near))) +
+    return ofQuorum(any(others) ? clauseOf(InTouchWithOnly, others, s, near.count(), needed(s, near))
+                                : clauseOf(InTouchWithNobody, s, needed(s, near)),
+                    s, near) +
            apart(s, votersFor(s));
 }
 

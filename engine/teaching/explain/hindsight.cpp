@@ -172,6 +172,7 @@ void bringUpToDate(const Explainer& q, Answer& answer) {
     for (Fact& one : answer.facts) {
         addMissingEffect(q, one);
         addWhatCameLater(q, one);
+        one.clause = inQuorumTerms(one.clause, q.world.config());
         if (!isPastFault(q, one)) continue;
         one.clause.tail.clear();
         addUndoing(q, one);

@@ -22,6 +22,8 @@ Facts howLeaderWon(const Explainer& q, ServerId leader);
 Facts whyVoteWasMissed(const Explainer& q, ServerId s, const Event& won);
 /// Nothing unless the server had a newer history than the leader when that was elected. All facts are attached.
 Facts whyNewerLogLost(const Explainer& q, ServerId s, ServerId leader);
+/// The same for any server that was running and in reach. A class expects that server to win.
+Facts newerLogMissedBy(const Explainer& q, ServerId leader);
 /// Why the server has chosen its present leader or candidate.
 Facts whyChosen(const Explainer& q, ServerId s);
 Facts electionProgress(const Explainer& q, ServerId s);

@@ -5,6 +5,7 @@
 #include "engine/teaching/explain/result_writes.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zab::why {
 namespace {
@@ -13,7 +14,10 @@ ClientId clientOf(const Clause& clause) { return subjectOfClause(clause).actor.c
 
 void blameCrash(const Explainer& q, Clause& lost) {
     const Write write(q, std::get<Zxid>(lost.values.front()));
-    if (write.isLostInCrash(q) && lost.values.back() == Clause::Value(write.successor->actor)) lost.id = LostInCrash;
+    if (!write.successor || lost.values.back() != Clause::Value(write.successor->actor)) return;
+    if (write.isLostInCrash(q)) lost.id = LostInCrash;
+    else if (write.proposed && write.proposed->id > write.successor->id)
+        lost = continued(lost, BeforeProposal, write.proposed->actor);
 }
 
 /// Nobody can tell whether a write that a quorum had on disk was committed.
@@ -60,8 +64,55 @@ void tellOfWaitForExpiry(const Explainer& q, Clause& holds) {
         lastCommitted(q, {}, Zxid{INT64_MAX}, [&](const Txn& txn) { return deletes(txn, q.textOf(*woken)); });
     if (!close || bodyOf(*close).op() != OpCode::CloseSession || close->xid != 0) return;
     const Event* expired = q.last(K::SessionExpired, {}, woken, ofSession(close->session));
-    if (const ClientId owner = q.ownerOf(close->session); owner && expired && expired->id > released->id)
-        holds.tail = {clauseOf(AfterWaitForExpiry, owner, expired->time - released->time)};
+    const ClientId owner = q.ownerOf(close->session);
+    if (!owner || !expired || expired->id < released->id) return;
+    // Until its last contact, the owner was alive, and the wait was for its turn to end.
+    const Event* contact = q.last(K::PacketDelivered, {}, expired, withPeer(owner));
+    const SimTime since = std::max(released->time, contact ? contact->time : SimTime());
+    holds.tail = {clauseOf(AfterWaitForExpiry, owner, expired->time - since)};
+}
+
+/// The order of the line is the same with a herd, so that alone would hide the cost.
+void tellOfHerd(const Explainer& q, Clause& holds) {
+    if (holds.tail.empty() || holds.tail.front().id != BecauseNextInLine) return;
+    const auto& path = std::get<std::string>(holds.values.back());
+    const auto isOfLock = q.withText(path);
+    const Event* acquired = q.last(K::RecipeAcquired, clientOf(holds), nullptr, isOfLock);
+    const Event* own = acquired ? q.last(K::WatchFired, {}, acquired, withPeer(acquired->actor)) : nullptr;
+    const Event* released = own ? q.last(K::RecipeReleased, {}, own, isOfLock) : nullptr;
+    if (!released) return;
+    std::set<ActorId> woken;
+    q.trace.newest({{K::WatchFired}, {}, acquired->id, released->id}, [&](const Event& e) {
+        if (q.textOf(e) == q.textOf(*own) && q.client(e.peer.client()).recipes().find(path)) woken.insert(e.peer);
+        return false;
+    });
+    if (woken.size() > 1) holds.tail = {clauseOf(AfterHerd, static_cast<int>(woken.size()))};
+}
+
+/// A client wins an election and does not hold it, and two holders of a read lock are no fault.
+void nameTurn(const Explainer& q, Clause& turn) {
+    const RecipePart* part = q.client(clientOf(turn)).recipes().find(std::get<std::string>(turn.values.back()));
+    if (!part) return;
+    if (turn.id == Holds && part->role == RecipeRole::Read) turn.id = HoldsRead;
+    if (turn.id != Holds && part->kind == RecipeKind::Election)
+        turn.id = turn.id == KeptTurn ? StaysElected : IsElectedNow;
+}
+
+bool exceedsSyncLimit(const Explainer& q, const Clause& clause) {
+    return clause.id == SlowerByDisk && std::get<SimTime>(clause.values.front()) >= q.world.config().syncTimeout();
+}
+
+/// A class expects the newest log to win, and would take the reason of the win for the whole story.
+void addMissedVote(const Explainer& q, std::vector<ResultLine>& lines) {
+    auto place = std::ranges::find_if(
+        lines, [](const ResultLine& line) { return line.clause.id == TookOver && line.rank < Rank::Hidden; });
+    if (place == lines.end() || subjectOfClause(place->clause).actor != ActorId(q.workingLeader)) return;
+    const Facts missed = newerLogMissedBy(q, q.workingLeader);
+    for (const Fact& one : missed.all()) {
+        ResultLine line = *place;
+        line.clause = one.clause;
+        place = lines.insert(std::next(place), std::move(line));
+    }
 }
 
 /// Returns the write behind a line that tells the present state of a znode.
@@ -207,7 +258,6 @@ void addWaitForResend(const Explainer& q, std::vector<ResultLine>& lines) {
     if (!since || resent->time - since->time < kNoticeable || since->id < q.lab.experiment()->outline().first) return;
     ResultLine wait = *outage;
     wait.clause = clauseOf(AwaitedResend, resent->actor, resent->time - since->time);
-    wait.ledInRelease1 = false;
     lines.insert(std::next(outage), std::move(wait));
 }
 
@@ -303,7 +353,16 @@ void reword(const Explainer& q, ResultLine& line) {
         case WatchesData: return tellOfFiring(q, line.clause, WatchedData);
         case WatchesCreation: return tellOfFiring(q, line.clause, WatchedCreation);
         case WatchesChildren: return tellOfFiring(q, line.clause, WatchedChildren);
-        case PassedOn: return tellOfWaitForExpiry(q, line.clause);
+        case PassedOn:
+            tellOfWaitForExpiry(q, line.clause);
+            tellOfHerd(q, line.clause);
+            return nameTurn(q, line.clause);
+        case Holds:
+        case KeptTurn: return nameTurn(q, line.clause);
+        case SlowerByDisk:
+            if (exceedsSyncLimit(q, line.clause))
+                line.clause = continued(line.clause, UnlessSyncLimit, q.world.config().syncTimeout());
+            return;
         case Notified: return countChanges(q, line);
         case NoServer: return tellOfObserver(q, line.clause);
         case Expired:
@@ -321,8 +380,13 @@ namespace zab {
 
 void addHindsight(std::vector<ResultLine>& lines, const Lab& lab) {
     const why::Explainer q(lab);
+    // Writes that hang on such disks stop long before the leader does, which is where an outage is counted from.
+    const bool isOutageLonger =
+        std::ranges::any_of(lines, [&q](const ResultLine& line) { return why::exceedsSyncLimit(q, line.clause); });
     for (ResultLine& line : std::span(lines).subspan(1))
-        if (line.rank < Rank::Hidden && why::misleads(q, line, lines.front().clause)) line.rank = Rank::Hidden;
+        if ((line.rank < Rank::Hidden && why::misleads(q, line, lines.front().clause)) ||
+            (isOutageLonger && isAboutOutage(line.clause.id)))
+            line.rank = Rank::Hidden;
     std::ranges::stable_sort(lines.begin() + 1, lines.end(), {}, &ResultLine::rank);
     why::tellOfWriteFates(q, lines);
     why::addDiscardsOfElection(q, lines);
@@ -332,6 +396,7 @@ void addHindsight(std::vector<ResultLine>& lines, const Lab& lab) {
     why::recallStaleRead(q, lines);
     why::addCatchUpForSession(q, lines);
     why::addWaitForResend(q, lines);
+    why::addMissedVote(q, lines);
     why::addCatchUpsOfElection(q, lines);
     why::addClientsThatStay(q, lines);
 }

@@ -19,6 +19,7 @@ const std::vector<ResultTopicRow>& resultTopicRows() {
     // clang-format off
     static const std::vector<ResultTopicRow> rows{
         {ResultTopic::Servers, "servers", {
+            HadNewerLog, VoteCameEarly, VoteCameLate, BusyInElection, SnapTooOld, SnapAcrossEpochs, SnapWithoutBase,
             FirstLeader, TookOver, ElectedAgain, KeepsQuorum, NoElection, BackInTime, NothingRuns, TooFewRun,
             TooFewLinked, WinnerCutOff, StillNoLeader, Down, Frozen, RefusedToStart, Exited, DiskFull, CutOff,
             NotJoined, Resumed, Rejoined, RejoinedByDiff, RejoinedBySnap, RejoinedEmpty, Discarded, BecameVoters,

@@ -109,7 +109,6 @@ void mergeFate(const Explainer& q, std::vector<ResultLine>& lines, std::size_t f
     merged.clause.id = several;
     merged.clause.values.front() = range.last;
     merged.clause.values.insert(merged.clause.values.begin(), range.first);
-    merged.ledInRelease1 = false;
     lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(first), std::move(merged));
 }
 

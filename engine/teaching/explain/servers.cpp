@@ -21,14 +21,22 @@ Facts whyQuorumIsGone(const Explainer& q, ServerId leader) {
     const ServerSet team = q.activeTeam(leader), missing = q.votersFor(leader) - team;
     Facts cause = q.apart(leader, missing);
     if (cause.empty()) cause = fact(NotFollowing, missing - q.followersOf(leader), leader);
-    return fact(LeadsTooFew, leader, team.count(), q.needed(leader, team)) +
+    return q.ofQuorum(clauseOf(LeadsTooFew, leader, team.count(), q.needed(leader, team)), leader, team) +
            cause.first(!any(missing - serversIn(cause)) ? 1 : 2);
+}
+
+/// Two cuts between three sides would leave out the servers that are on the side of `s`.
+Facts withOwnSide(const Explainer& q, const Facts& cut, ServerId s) {
+    const ServerSet side = q.linkedWith(s, q.up) - only(s);
+    const Fact& one = cut.all().front();
+    if (!any(side) || one.clause.id != PartitionedFrom) return cut;
+    return {q.trace.find(one.event), continued(one.clause, LeavesWith, side)};
 }
 
 Facts quorumOf(const Explainer& q, ServerId leader) {
     ServerSet team = q.activeTeam(leader);
     if (const ServerSet serving = team - (q.all - q.serving); q.isQuorumFor(leader, serving)) team = serving;
-    return fact(KeepsQuorum, leader, team.count(), q.needed(leader, team));
+    return q.ofQuorum(clauseOf(KeepsQuorum, leader, team.count(), q.needed(leader, team)), leader, team);
 }
 
 Facts timeoutOrUnaware(const Explainer& q, ServerId s) {
@@ -115,7 +123,8 @@ Answers aboutLeader(const Explainer& q, ServerId s) {
     const bool isForgotten = won.empty() && q.trace.firstKept() > 0;
     const std::optional<Clause> together = startedAtOnce(q, q.trace, s);
     const Facts opening = together ? Facts(q.last(K::ServerStarted, s), *together) : whyElectionWasOpen(q, s);
-    return q.answer(clauseOf(WhyLeads, s), (isForgotten ? fact(Forgotten) : opening + won) + quorumOf(q, s));
+    return q.answer(clauseOf(WhyLeads, s),
+                    (isForgotten ? fact(Forgotten) : opening + won + newerLogMissedBy(q, s)) + quorumOf(q, s));
 }
 
 Answers aboutLearner(const Explainer& q, ServerId s) {
@@ -247,7 +256,7 @@ Facts whyNoLeader(const Explainer& q) {
         // Those beyond that cut may be enough, and then it takes another.
         if (const ServerSet others = cuts.empty() ? ServerSet() : q.up - q.linkedWith(first, q.up);
             any(others) && q.isQuorumFor(firstOf(others), others))
-            cuts += q.cutOff(firstOf(others), others).first();
+            cuts = withOwnSide(q, cuts, first) + q.cutOff(firstOf(others), others).first();
         return Facts(nullptr, *obstacle) + cuts + q.stopped(first ? q.votersFor(first) : q.all - q.world.nonmembers());
     }
     const ServerId s = frontRunner(q);

@@ -78,6 +78,9 @@ public:
         for (StoryLine& line : m_lines) {
             line.after = line.after - start;
             addMissingEffect(q, line.fact);
+            for (auto gap = m_leftOut.begin(); gap != m_leftOut.end() && gap->first < line.fact.event;
+                 gap = m_leftOut.erase(gap))
+                line.leftOut += gap->second;
         }
         return std::move(m_lines);
     }
@@ -143,16 +146,21 @@ private:
                (isDoneToLearner && e.peer == m_subject.actor);
     }
 
+    void leaveOut(std::vector<StoryLine>::iterator line) {
+        m_leftOut[line->fact.event] += 1 + line->repeats;
+        m_lines.erase(line);
+    }
+
     // Where the room runs out, the oldest decision goes before any action does.
     void add(const Event& e, Clause clause, bool isAttached = false) {
         const auto isExtra = [](const StoryLine& line) { return line.fact.isAttached; };
         const auto extras = static_cast<std::size_t>(std::ranges::count_if(m_lines, isExtra));
-        if (isAttached && extras == kMostAttached) m_lines.erase(std::ranges::find_if(m_lines, isExtra));
+        if (isAttached && extras == kMostAttached) leaveOut(std::ranges::find_if(m_lines, isExtra));
         if (!isAttached && m_lines.size() - extras == kMostLines) {
             const auto recent = m_lines.end() - kMostLines / 2;
             const auto oldest = std::find_if(m_lines.begin(), recent,
                                              [&](const StoryLine& line) { return !isAction(line) && !isExtra(line); });
-            m_lines.erase(oldest == recent ? std::ranges::find_if_not(m_lines, isExtra) : oldest);
+            leaveOut(oldest == recent ? std::ranges::find_if_not(m_lines, isExtra) : oldest);
         }
         m_lines.push_back({{std::move(clause), e.id}, e.time});
         m_lines.back().fact.isAttached = isAttached;
@@ -287,6 +295,7 @@ private:
     ServerSet m_together;
     std::map<ActorId, EventId> m_lastReplies;
     std::vector<StoryLine> m_lines;
+    std::map<EventId, int> m_leftOut;
 };
 
 }  // namespace

@@ -10,6 +10,7 @@ struct StoryLine {
     Fact fact;
     SimTime after = {};  ///< since the experiment's first fault, or else its first action
     int repeats = 0;     ///< later events like this one, up to the next action
+    int leftOut = 0;     ///< There was no room for so many events just before this one.
     bool operator==(const StoryLine&) const = default;
 };
 

@@ -93,18 +93,6 @@ std::optional<Clause> promiseOf(const Explanation& explanation, const Subject& s
 
 namespace zab {
 
-std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation) {
-    std::vector<StoryLine> story = explanation.story;
-    for (const ChangeLine& former : explanation.changes) {
-        if (!former.ledInRelease1 || former.subject == explanation.subject) continue;
-        for (const StoryLine& line : storyOf(lab, former.subject))
-            if (std::ranges::count(story, line.fact, &StoryLine::fact) == 0) story.push_back(line);
-    }
-    if (story.size() == explanation.story.size()) return story;
-    std::ranges::stable_sort(story, {}, [](const StoryLine& line) { return line.fact.event; });
-    return story;
-}
-
 bool isBackground(const Answer& answer, const Lab& lab) {
     using enum ClauseId;
     // Nobody expects a notification for a client that has stopped.

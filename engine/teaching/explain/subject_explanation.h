@@ -17,10 +17,6 @@ struct Explanation {
 
 Explanation explanationOf(const Lab& lab, const Subject& subject);
 
-/// The ensemble's story follows the first change. Where version 1.0.0 put another change first, programs still get the
-/// story of that one too, in the order of the run.
-std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation);
-
 /// Whether the answer only says that something went as it always does, apart from the present experiment.
 bool isBackground(const Answer& answer, const Lab& lab);
 

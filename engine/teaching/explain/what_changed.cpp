@@ -24,8 +24,8 @@ Subject subjectOfChange(const ResultLine& change) {
     return {.kind = Subject::Kind::Waiter, .actor = named.actor, .path = path};
 }
 
-/// The explainer's reason for a client's outcome or for the first leader, if that is a sentence which can stand alone
-/// beside it.
+/// The explainer's reason for a client's outcome, a snapshot or the first leader, if that is a sentence which can
+/// stand alone beside it.
 std::optional<Clause> reasonFor(const ResultLine& line, const Lab& lab) {
     using enum ClauseId;
     // clang-format off
@@ -33,10 +33,16 @@ std::optional<Clause> reasonFor(const ResultLine& line, const Lab& lab) {
         MultiFailed, VersionOvertaken, VersionWas, NeedsPermission, QuotaIsHard, TtlIsOff, ReconfigIsOff, ReconfigIsOpen,
         StartThemFirst, ErrorInjected, OutlivedOwner, MakesNoParents, KeepsChildren, EphemeralIsLeaf, Undeletable,
         WatchWasNotSet, ServesReadOnly, ReadLocally, ContainerUnused, IsContainer, HasTtl, CountsChildren, BelongsTo,
-        CreatedUntold}, ofElections{WonByEpoch, WonByZxid, WonById};
+        CreatedUntold}, ofElections{WonByEpoch, WonByZxid, WonById},
+        ofSnapshots{SnapTooOld, SnapAcrossEpochs, SnapWithoutBase};
     // clang-format on
     Subject subject = subjectOfClause(line.clause);
     const bool isElection = line.clause.id == FirstLeader;
+    if (line.clause.id == RejoinedBySnap) {
+        for (const Answer& answer : explain(lab, {.kind = Subject::Kind::Snapshot, .actor = subject.actor}))
+            for (const Fact& fact : answer.facts)
+                if (std::ranges::count(ofSnapshots, fact.clause.id) > 0) return fact.clause;
+    }
     if ((!subject.actor.isClient() && !isElection) || line.topic == Verdict::Topic::Lookup) return {};
     const bool isReply = line.isOfRequest && (line.topic == Verdict::Topic::Write || line.rank == Rank::Failure);
     if (line.clause.id == Created || line.clause.id == CreatedEmpty)
@@ -68,18 +74,6 @@ bool isProlongedByTcp(const Outage& outage, const Lab& lab) {
         if (other && e.time > soon + q.world.line(leader, other).latency) late.add(other);
     }
     return any(late) && !q.isQuorumFor(leader, q.linkedWith(leader, q.up) - late);
-}
-
-/// An old watch's line led in earlier releases, so programs still get the reason that came with it.
-void addReasonOfOldWatch(std::vector<ResultLine>& lines, const Lab& lab) {
-    const auto found =
-        std::ranges::find_if(lines, [](const ResultLine& line) { return line.isOfOldWatch && line.ledInRelease1; });
-    if (found == lines.end() || rankOf(found->clause.id) != Rank::Failure) return;
-    ResultLine former = *found;
-    former.rank = Rank::Failure;
-    const std::optional<Clause> reason = reasonFor(former, lab);
-    if (reason && std::ranges::count(lines, *reason, &ResultLine::clause) == 0)
-        lines.push_back({{*reason}, Rank::Hidden});
 }
 
 /// That a client cannot connect does not say where its request is.
@@ -177,12 +171,10 @@ SimTime outageOfExperiment(const Lab& lab) {
 std::vector<ChangeLine> whatChanged(const Lab& lab) {
     std::vector<ChangeLine> lines;
     std::vector<ResultLine> found = resultLinesOf(lab);
-    addReasonOfOldWatch(found, lab);
     addQueuedRequests(found, lab);
     lines.reserve(found.size());
     for (const ResultLine& line : found)
-        lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1, line.isNews, line.topic,
-                         isSurvival(line)});
+        lines.push_back({line.clause, subjectOfChange(line), line.rank, line.isNews, line.topic, isSurvival(line)});
     if (lab.experiment()) addOutage(lines, lab);
     return lines;
 }

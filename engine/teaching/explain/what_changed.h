@@ -14,7 +14,6 @@ struct ChangeLine {
     Clause clause;
     Subject subject;  ///< explain() gives the reason for the line
     Rank rank = Rank::Detail;
-    bool ledInRelease1 = false;
     bool isNews = true;                                 ///< It has become true since the last actions.
     Verdict::Topic picture = Verdict::Topic::Ensemble;  ///< This decides between the views of its topic.
     bool isSurvival = false;                            ///< It says that something at stake is as it was.

@@ -125,8 +125,7 @@ private:
     /// The script keeps no place of a title, and none within a line.
     void findTexts(std::string_view source) {
         try {
-            std::string held;
-            std::string_view rest = script::asUtf8(source, held);
+            std::string_view rest = script::withoutPadding(source);
             for (int line = 1; !rest.empty(); ++line)
                 for (const script::Token& token : script::takeLine(rest))
                     if (token.kind == script::Token::Kind::String)

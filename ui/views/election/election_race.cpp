@@ -121,12 +121,20 @@ bool enterWinByHistory(ElectionRace& race, const ViewInput& in) {
     const Event* previous = in.trace.lastMoment(EventKind::LeaderEstablished, term->id);
     const EventId first = std::max(in.oldestEvent(), previous ? previous->id : 0);
     const std::vector<const Event*> won = comparisonsWon(in, *term, first);
-    const Event* comparison = comparisonWithRival(won);
-    if (!comparison || comparison->rule == RuleId::VoteHigherIdWins) return false;
-
     std::map<ServerId, std::optional<VoteView>> cast;
     for (EventId id = first; id < term->id; ++id)
         if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins) cast[e.actor.server()] = voteOfEvent(e);
+    // The result of a first election names the runner-up.
+    const auto hasWeakerLoser = [&](const Event* a, const Event* b) {
+        const std::optional<VoteView>&one = cast[fields::VoteOrder{*a}.loser()],
+              &other = cast[fields::VoteOrder{*b}.loser()];
+        return other && (!one || compareVotes(in.cluster, *other, *one).firstWins);
+    };
+    const Event* comparison =
+        previous || won.empty() ? comparisonWithRival(won) : std::ranges::max(won, hasWeakerLoser);
+    if (comparison && comparison->rule == RuleId::VoteHigherIdWins) comparison = comparisonWithRival(won);
+    if (!comparison || comparison->rule == RuleId::VoteHigherIdWins) return false;
+
     const fields::VoteOrder order{*comparison};
     const std::optional<VoteView> winner = cast[order.winner()], loser = cast[order.loser()];
     if (!winner || !loser || compareVotes(in.cluster, *winner, *loser).rule != comparison->rule) return false;

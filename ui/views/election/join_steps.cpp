@@ -2,6 +2,7 @@
 // What a row of the Election view says once its server has a leader.
 #include "ui/views/election/election_parts.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -24,6 +25,8 @@ QRectF joinCellOf(const QRectF& line, int column) {
 JoinStep countOfBarrier(const ViewInput& in, const ServerIds& passed, const ServerView& leader) {
     // A newcomer would take this count for one of votes.
     if (showsTextbookPhases(in)) return {JoinStep::State::Happening, ViewText::tr("waiting")};
+    if (const auto terms = quorumWordsOf(in.cluster, leader, passed))
+        return {JoinStep::State::Happening, terms->count, terms->brief};
     return {JoinStep::State::Happening, ViewText::tr("has %1, needs %2").arg(passed.size()).arg(leader.needed),
             QStringLiteral("%1/%2").arg(passed.size()).arg(leader.voters)};
 }

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
 #include <map>
@@ -116,6 +117,9 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     if (hasQuorum) {
         words = ViewText::tr("has %1: a quorum").arg(box.count);
         brief = ViewText::tr("quorum");
+    } else if (const auto terms = quorumWordsOf(in.cluster, server, supportersOf(box.votes, box.choice))) {
+        words = terms->count;
+        brief = terms->brief;
     } else if (in.cluster.knowsVoters) {
         words = ViewText::tr("has %1, needs %2").arg(box.count).arg(server.needed);
         brief = QStringLiteral("%1/%2").arg(box.count).arg(server.voters);

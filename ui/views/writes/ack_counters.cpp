@@ -6,6 +6,7 @@
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/writes/writes_parts.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -18,7 +19,8 @@ struct AckCountWords {
 };
 
 /// During a reconfig, both server lists need their quorum.
-AckCountWords ackCountWords(const AckCounter& counter, const ServerView& leader, bool isRefused) {
+AckCountWords ackCountWords(const AckCounter& counter, const ClusterView& view, const ServerView& leader,
+                            bool isRefused) {
     const ProposalView& proposal = counter.proposal;
     if (counter.isCommitted && isRefused) return {ViewText::tr("refused"), ViewText::tr("refused")};
     if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
@@ -30,6 +32,7 @@ AckCountWords ackCountWords(const AckCounter& counter, const ServerView& leader,
         return {ViewText::tr("old list %1; new list %2").arg(words(old), words(next)),
                 acksAgainstQuorum(old) + QLatin1Char(' ') + acksAgainstQuorum(next)};
     }
+    if (const auto terms = quorumWordsOf(view, leader, proposal.acks)) return {terms->count, terms->brief};
     const int count = static_cast<int>(proposal.acks.size()), needed = leader.needed;
     return {ViewText::tr("has %1, needs %2").arg(count).arg(needed), acksAgainstQuorum({count, needed}),
             ViewText::tr("%1, needs %2").arg(count).arg(needed), ViewText::tr("needs %1", "ACKs").arg(needed)};
@@ -41,7 +44,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const QString zxid = shownWriteName(in, proposal.zxid);
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = isRefusedWrite(leader, proposal.zxid);
-    const auto [count, brief, terse, needs] = ackCountWords(counter, leader, isRefused);
+    const auto [count, brief, terse, needs] = ackCountWords(counter, in.cluster, leader, isRefused);
     canvas.begin(keys::proposal(leader.id, proposal.zxid),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
@@ -105,7 +108,8 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     if (used == 0) used = canvas.userText(line, id, type);
     // A question may ask for that very number.
     const bool tellsQuorum = !in.isPlain() && !isQuestionOpen(in);
-    const QString quorum = ViewText::tr("needs %n ACKs", nullptr, leader.needed);
+    const std::optional<QuorumWords> terms = quorumWordsOf(in.cluster, leader);
+    const QString quorum = terms ? terms->needs : ViewText::tr("needs %n ACKs", nullptr, leader.needed);
     const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
     const QRectF rest = line.adjusted(used + 0.5, 0.1, 0, 0);
     const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};

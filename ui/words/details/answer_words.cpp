@@ -59,7 +59,9 @@ QString AnswerWords::timeOf(const StoryLine& line) {
 }
 
 QString AnswerWords::of(const StoryLine& line, const Trace& trace) {
-    const QString sentence = of(line.fact, trace);
+    QString sentence = of(line.fact, trace);
+    if (line.leftOut > 0)
+        sentence = filled(tr("(Events left out before this one: %2) %1"), {sentence, QString::number(line.leftOut)});
     return line.repeats == 0 ? sentence
                              : filled(tr("%1 (%2 more like this)"), {sentence, QString::number(line.repeats)});
 }

@@ -121,7 +121,7 @@ void addVote(Inspection& i, const ServerView& s, const MyIds& ids) {
     if (s.state != ServerState::Looking || !s.votes()) return;
     i.facts.emplace_back(tr("Round"), QString::number(s.round));
     if (s.vote.leader) i.facts.emplace_back(tr("Current vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server, ids), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
-    i.facts.emplace_back(tr("Matching votes"), tr("%1 so far, %2 needed").arg(s.tally).arg(s.needed));
+    i.facts.emplace_back(tr("Matching votes"), s.group != 0 ? QString::number(s.tally) : tr("%1 so far, %2 needed").arg(s.tally).arg(s.needed));
     for (const HeardVote& h : s.heard)
         i.facts.emplace_back(tr("Vote from %1").arg(actorText(h.from, ids)), tr("%1, zxid %2, round %3").arg(operandText(h.vote.leader.value, OperandType::Server, ids), zxidText(h.vote.zxid)).arg(h.vote.round));
 }

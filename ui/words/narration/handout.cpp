@@ -76,6 +76,24 @@ QString subjectOfWrite(const Event& write, const Trace& trace) {
     return {};
 }
 
+/// A server that fails again and again would fill pages with the same few sentences. Each then stands once.
+std::vector<ToldLine> withLoopsFolded(std::vector<ToldLine> lines, const Trace& trace) {
+    constexpr int kMostRepeats = 8;
+    std::map<QString, std::pair<int, SimTime>> counts;
+    for (const ToldLine& line : lines) counts[line.sentence] = {counts[line.sentence].first + 1, line.time};
+    std::vector<ToldLine> folded;
+    for (ToldLine& line : lines) {
+        auto& [count, last] = counts[line.sentence];
+        if (count == 0) continue;
+        if (count > kMostRepeats)
+            line.sentence =
+                filled(QCoreApplication::translate("Summary", "%1 (%2 more like this, until %3)"),
+                       {line.sentence, QString::number(std::exchange(count, 0) - 1), timeText(last, trace)});
+        folded.push_back(std::move(line));
+    }
+    return folded;
+}
+
 }  // namespace
 
 QString Narrator::handout(const Event& event) const {
@@ -140,7 +158,7 @@ std::vector<ToldLine> Narrator::lines(std::span<const KeyMoment> moments) const 
             told.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {text, QString::number(times)});
         else told.push_back({time, text});
     }
-    return told;
+    return withLoopsFolded(std::move(told), m_trace);
 }
 
 }  // namespace zab

@@ -5,6 +5,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/markup.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/standalone.h"
 
 #include <QStringList>
@@ -113,6 +114,7 @@ QString headlineText(const ClusterView& view) {
     }
     const auto isOfOtherList = [&view](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && s.voters > 0 && s.voters != view.voters; };
     if (std::ranges::any_of(view.servers, isOfOtherList)) parts << StageText::tr("lists differ");
+    else if (const auto terms = view.servers.empty() ? std::nullopt : quorumWordsOf(view, view.servers.front())) parts << StageText::tr("a quorum %1", "such as: needs 2 of 3 groups").arg(terms->needs);
     else if (view.voters > 0) parts << StageText::tr("quorum = %1 of %2").arg(view.needed).arg(view.voters);
     parts << leaderWord(view);
     return parts.join(QStringLiteral(" · "));
@@ -315,7 +317,7 @@ QString serverStateSentence(const ServerView& server, const MyIds& ids) {
         parts << phaseWord(server) << epochWord(server) << StageText::tr("zxid %1").arg(zxidWord(server.lastProcessed));
         if (server.state == ServerState::Looking && server.votes()) {
             parts << StageText::tr("round %1").arg(server.round) << StageText::tr("votes for %1").arg(serverWord(server.vote.leader, ids))
-                  << StageText::tr("votes: %1 so far, %2 needed").arg(server.tally).arg(server.needed);
+                  << (server.group != 0 ? StageText::tr("votes: %1 so far").arg(server.tally) : StageText::tr("votes: %1 so far, %2 needed").arg(server.tally).arg(server.needed));
         } else if (server.state != ServerState::Looking) {
             if (server.leader && server.leader != server.id) parts << StageText::tr("follows %1").arg(serverWord(server.leader, ids));
             parts << clientsWord(server.sessions) << queueWords(server);

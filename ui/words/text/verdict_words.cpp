@@ -2,6 +2,7 @@
 #include "ui/words/text/verdict_words.h"
 
 #include "engine/simulator/verdicts/clauses.h"
+#include "engine/simulator/verdicts/quorum_terms.h"
 #include "ui/words/text/event_text.h"
 
 #include <QCoreApplication>
@@ -100,7 +101,16 @@ QString filledClause(const Clause& clause, const MyIds& ids, const QString& quot
         form = QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed once %2 had it on disk.");
     if (clause.id == ClauseId::BecauseLargerId && continues && continues->id == ClauseId::BecauseNewer)
         form = QT_TRANSLATE_NOOP("Verdict", "%2, and with a larger id than %1, which had the same history.");
+    if (clause.id == ClauseId::TooFewRun && std::get<int>(clause.values.front()) == 0)
+        form = QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: no voter is working, and a quorum needs %2.");
+    if (clause.id == ClauseId::HasGroups && names.front().isEmpty())
+        form = QT_TRANSLATE_NOOP("Verdict",
+                                 "%4 (no group has a majority by weight; a quorum needs that in %2 of the %3 groups).");
+    if (clause.id == ClauseId::HasGroups && !names.front().isEmpty() && !names.front().contains(u','))
+        form = QT_TRANSLATE_NOOP("Verdict",
+                                 "%4 (a majority by weight in group %1; a quorum needs that in %2 of the %3 groups).");
     if (const char* other = rewording ? rewording(clause.id) : nullptr) form = other;
+    if (hasQuorumTerms(clause)) form = uncountedSentenceOf(clause.id);
     const QString pattern = QCoreApplication::translate("Verdict", form);
     const bool quotesInMiddle = continues && !pattern.startsWith(u'%' + QString::number(names.size() + 1));
     QString sentence = sentenceWith(pattern, names << (quotesInMiddle ? inMidSentence(quoted) : quoted));

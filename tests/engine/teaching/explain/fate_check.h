@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/simulator/world/disk_setup.h"
+#include "tests/engine/teaching/explain/group_check.h"
 #include "tests/engine/teaching/explain/run_facts.h"
 
 namespace zab::tests {
@@ -28,6 +29,9 @@ public:
             case DiscardedOfQuorum: return hasDiscardedOfQuorum();
             case CreatedAgain: return wasCreatedAgain();
             case WentToBack: return hasGoneToBack();
+            case HoldsRead: return holdsAs([](const RecipePart& part) { return part.role == RecipeRole::Read; });
+            case StaysElected:
+            case IsElectedNow: return holdsAs([](const RecipePart& part) { return part.kind == RecipeKind::Election; });
             case AreObservers: return each([](const ServerView& s) { return isUp(s) && s.observer; });
             case AwaitedResend: return hasWaitedForResend();
             case CaughtUpForSession: return hasCaughtUpForSession();
@@ -45,6 +49,14 @@ public:
             case BecauseLeaderLoggedIt: return wasKeptWithoutCommit(own.server(1));
             case OnceForAll: return own.wasNotifiedOnce();
             case AfterWaitForExpiry: return own.hasExpiredAfterRelease(actor(1), text(2));
+            case AfterHerd: return wokenByLastRelease() == own.get<int>(1);
+            case UnlessSyncLimit:
+                return own.get<SimTime>(1) == m_lab.world().config().syncTimeout() &&
+                       get<SimTime>(1) >= own.get<SimTime>(1);
+            case LeavesWith: return own.isSideOf(actor(2));
+            case NeedsGroups:
+            case HasGroups:
+            case HasWeight: return GroupCheck(m_lab, m_view, tail).isTrue();
             case BeforeThat:
                 return find(K::ClientReply, {}, [this](const Event& read) {
                     return m_trace.readAt(read.id) && find(K::ClientRequest, {}, after(read));
@@ -204,9 +216,32 @@ private:
             const auto isOfSession = [&expired](const Event& e) {
                 return fields::Session{e}.session() == fields::Session{expired}.session();
             };
-            return expired.time - released.time == get<SimTime>(2) && find(K::ClientConnected, actor(1), isOfSession);
+            const Event* contact =
+                find(K::PacketDelivered, {}, [this](const Event& e) { return e.peer == actor(1); }, expired.id);
+            return expired.time - std::max(released.time, must(contact).time) == get<SimTime>(2) &&
+                   find(K::ClientConnected, actor(1), isOfSession);
         };
         return find(K::SessionExpired, {}, endsTheWait, acquired.id) && find(K::RecipeAsked, actor(1), at(path));
+    }
+
+    bool holdsAs(bool (*fits)(const RecipePart&)) const {
+        const RecipePart& part = must(Reach(m_lab.world()).client(actor(1).client()).recipes().find(text(2)));
+        return fits(part) && find(K::RecipeAcquired, actor(1), at(text(2)));
+    }
+
+    int wokenByLastRelease() const {
+        const Event& acquired = must(find(K::RecipeAcquired, actor(1), at(text(2))));
+        std::set<ActorId> woken;
+        for (EventId id = must(find(K::RecipeReleased, {}, at(text(2)), acquired.id)).id; id < acquired.id; ++id)
+            if (const Event& e = m_trace.at(id); e.kind == K::WatchFired && m_trace.text(e.text).starts_with(text(2)))
+                woken.insert(e.peer);
+        return static_cast<int>(woken.size());
+    }
+
+    bool isSideOf(ActorId one) const {
+        return std::ranges::all_of(m_view.servers, [&](const ServerView& s) {
+            return get<ServerSet>(1).has(s.id) == (isUp(s) && ActorId(s.id) != one && !isCut(s.id, one));
+        });
     }
 
     bool hasWaitedForResend() const {

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// With groups or weights, a picture counts those instead of servers.
+#pragma once
+
+#include "engine/simulator/lab/view_voting.h"
+
+#include <QString>
+
+namespace zab {
+
+struct QuorumWords {
+    QString count;  ///< "groups: has 1, needs 2"
+    QString brief;  ///< "1/3 groups"
+    QString needs;  ///< "needs 2 of 3 groups"
+};
+
+/// Returns nothing where every voter counts the same.
+std::optional<QuorumWords> quorumWordsOf(const ClusterView& view, const ServerView& server,
+                                         const ServerIds& those = {});
+/// Those who vote for the candidate, as far as the server has heard.
+ServerIds supportersOf(const std::vector<HeardVote>& votes, ServerId candidate);
+
+}  // namespace zab
