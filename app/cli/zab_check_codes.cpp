@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab check --codes: the share codes that a class has handed in for challenges.
 #include "app/cli/code_list.h"
+#include "app/cli/common/zab_encoding.h"
 #include "app/cli/common/zab_files.h"
 #include "app/cli/zab_commands.h"
 #include "app/testing/assignments/grade_table.h"
@@ -98,7 +99,8 @@ private:
 int checkCodes(const QString& list, const QStringList& challengeFiles) {
     CodeChecker checker;
     QString problem = checker.readChallenges(challengeFiles);
-    const std::optional<std::string> text = problem.isEmpty() ? readTextFile(list, problem) : std::nullopt;
+    const std::optional<std::string> text =
+        problem.isEmpty() ? readTextFile(list, inputEncoding(), problem) : std::nullopt;
     return text ? checker.check(list, fromStd(*text)) : badInput(problem);
 }
 

@@ -13,12 +13,14 @@ let refused = null;      // the last tap, if it was not counted
 let pictureShown = 0, pictureLoading = false;
 let wake = () => {};
 
-// The ticket lives as long as the tab, so a reload keeps the vote. A browser may forbid that memory: then the ticket lives as long as the page.
-try { ticket = sessionStorage.getItem(location.pathname) || ''; } catch (forbidden) { /* see above */ }
+// All tabs of a browser share one ticket, and so one vote. A browser may forbid that memory: then the ticket lives as long as the page.
+function recall() {
+  try { ticket = localStorage.getItem(location.pathname) || ticket; } catch (forbidden) { /* see above */ }
+}
 
 function keep(newTicket) {
   ticket = newTicket;
-  try { sessionStorage.setItem(location.pathname, ticket); } catch (forbidden) { /* see above */ }
+  try { localStorage.setItem(location.pathname, ticket); } catch (forbidden) { /* see above */ }
 }
 
 // Only what has changed: a screen reader would say it again.
@@ -120,6 +122,7 @@ async function ask(method, path) {
 
 // True if there is more to ask at once.
 async function exchange() {
+  recall();
   if (!ticket) keep((await ask('POST', 'ticket')).text);
   const sent = tap, query = `?ticket=${encodeURIComponent(ticket)}&seen=${state.version}`;
   const reply = await (sent ? ask('POST', `vote${query}&round=${sent.round}&option=${sent.option}`) : ask('GET', 'state' + query));

@@ -66,7 +66,7 @@ void ProgressChecks::noteGesture(const Gesture& gesture) {
     m_gestures += gesture.countOfPresses();
     m_waiting = waiting();
     m_isOnTrack = m_isOnTrack && gesture.verb == "key" && QStringList{"PgDown", "1", "2", "3"}.contains(gesture.target);
-    if (const auto* erase = m_computer.front().findChild<QAbstractButton*>("erase"))
+    if (const auto* erase = m_computer.front().findChild<QAbstractButton*>("reallyErase"))
         connect(erase, &QAbstractButton::clicked, this, [this] { m_hasErased = true; });
 }
 

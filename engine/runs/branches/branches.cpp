@@ -39,7 +39,7 @@ bool Branches::isOfFile(const BranchInfo& info) {
 BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
     const auto mayGo = [this, parent](const auto& b) {
         return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId &&
-               !b.second.info.kept && !b.second.isSaved && !isOfFile(b.second.info);
+               !b.second.info.hasWork() && !b.second.isSaved && !isOfFile(b.second.info);
     };
     if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost)
         prune(std::ranges::find_if(m_all, mayGo)->first);
@@ -62,9 +62,10 @@ void Branches::open(Script script, std::string text) {
     endComparison();
     m_shownId = kLesson;
     m_undone.clear();
-    for (const BranchInfo& b : infos())
-        if (!b.kept && (isOfFile(b) || (run(b.id).player.frontier() > kShortRun && !m_all.at(b.id).isSaved)))
-            prune(b.id);
+    for (const BranchInfo& b : infos()) {
+        const bool isBurden = !b.hasWork() && !m_all.at(b.id).isSaved && run(b.id).player.frontier() > kShortRun;
+        if (isBurden || (!b.kept && isOfFile(b))) prune(b.id);
+    }
     std::vector<Bookmark> bookmarks = retireLesson(script);
     Branch& lesson = m_all[kLesson] = {BranchInfo(), runOf(std::move(script)), nullptr};
     lesson.source = std::move(text);

@@ -18,7 +18,7 @@ namespace zab {
 
 class Branches {
 public:
-    static constexpr std::size_t kMost = 100;          ///< that nobody has kept; the oldest goes
+    static constexpr std::size_t kMost = 100;          ///< without the user's work; the oldest goes
     static constexpr std::int64_t kShortRun = 50'000;  ///< steps: about 200,000 events, 20 MB
 
     bool empty() const { return m_all.empty(); }
@@ -27,9 +27,8 @@ public:
     int shownId() const { return m_shownId; }
     PlayedRun& run(int id) const { return *m_all.at(id).run; }
 
-    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short
-    /// runs of one's own stay, and so does a lesson that has marks or votes, or is saved. `text`: what the script was
-    /// read from.
+    /// Another lesson in the place of the last one, and the second branch of its file beside it. Only long runs without
+    /// the user's work go. A lesson stays if it has marks or votes, or is saved. `text`: what the script was read from.
     void open(Script script, std::string text = {});
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);

@@ -175,22 +175,28 @@ void Terminal::begin(Invocation invocation, ConnectClient who, const ClusterView
 /// Returns false if the command needs a server. A redo becomes the command that it repeats.
 bool Terminal::runLocally(Invocation& invocation) {
     using enum Invocation::Kind;
+    std::map<std::int64_t, std::string>& history = m_histories[m_client];
+    if (invocation.kind == Start) history.clear();
+    // A tutorial may leave commands out, or write 0 in every prompt.
+    const std::int64_t number =
+        std::max(invocation.promptNumber.value_or(0), history.empty() ? 0 : history.rbegin()->first + 1);
     if (invocation.kind == Redo) {
-        const auto number = static_cast<std::size_t>(wholeNumber(invocation.argument).value_or(-1));
-        const auto again = number < m_history.size() ? parseInvocation(m_history[number]) : std::nullopt;
+        const auto earlier = history.find(wholeNumber(invocation.argument).value_or(-1));
+        const auto again = earlier != history.end() ? parseInvocation(earlier->second) : std::nullopt;
         if (!again) {
             m_output.push_back({"Command index out of range", Printed::Kind::Error});
             return true;
         }
         invocation = *again;
+        note(say::zkCliRedoes(invocation.text));
     }
-    if (invocation.kind != Start) m_history.push_back(invocation.text);
+    if (invocation.kind != Start) history[number] = invocation.text;
     for (const Phrase& remark : invocation.remarks)
         m_output.push_back({remark, remark.id == PhraseId::None ? Printed::Kind::Error : Printed::Kind::Note});
     if (invocation.kind == History) {
-        constexpr std::size_t kListed = 11;
-        for (std::size_t i = m_history.size() - std::min(m_history.size(), kListed); i < m_history.size(); ++i)
-            m_output.push_back({std::to_string(i) + " - " + m_history[i]});
+        constexpr std::int64_t kListed = 11;
+        for (auto one = history.upper_bound(number - kListed); one != history.end(); ++one)
+            m_output.push_back({std::to_string(one->first) + " - " + one->second});
     } else if (invocation.kind == PrintWatches) {
         bool& isOn = m_printsWatches[m_client];
         if (invocation.argument.empty()) m_output.push_back({isOn ? "printwatches is on" : "printwatches is off"});
@@ -333,6 +339,7 @@ void Terminal::forgetClients() {
     m_printsWatches.clear();
     m_quitters.clear();
     m_prompts.clear();
+    m_histories.clear();
 }
 
 }  // namespace zab::zkcli

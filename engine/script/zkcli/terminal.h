@@ -79,8 +79,8 @@ private:
     std::map<ClientId, bool> m_printsWatches;  ///< for every client that has run a command
     std::set<ClientId> m_quitters;             ///< their next command opens a new session
     std::map<ClientId, Prompt> m_prompts;
-    bool m_hasJustStarted = false;  ///< The newest command was zkCli.sh itself.
-    std::vector<std::string> m_history;
+    bool m_hasJustStarted = false;                                        ///< The newest command was zkCli.sh itself.
+    std::map<ClientId, std::map<std::int64_t, std::string>> m_histories;  ///< by the numbers of their prompts
     Output m_output;
 };
 

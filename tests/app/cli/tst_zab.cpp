@@ -362,7 +362,6 @@ private slots:
                                                {"explain", {"reasonMilliseconds", "forecastMilliseconds"}},
                                                {"seek", {"milliseconds"}},
                                                {"handOver", {"engineMilliseconds", "windowMilliseconds"}},
-                                               {"frame", {"milliseconds", "glideMilliseconds"}},
                                                {"timeline", {"milliseconds"}},
                                                {"plots", {"milliseconds"}},
                                                {"treeSwitch", {"equalMilliseconds", "otherMilliseconds"}}};
@@ -375,7 +374,7 @@ private slots:
         QVERIFY(o["copy"].toObject()["branch"].toObject()["milliseconds"].toDouble() > 0);
         QVERIFY(o["longRun"]["events"].toInt() > 100000 && o["longRun"]["seek"]["sameState"].toBool());   // of which 40,000 are kept
         QVERIFY(o["longRun"]["bytesAfterClosing"].toDouble() <= o["longRun"]["bytes"].toDouble() / 10);
-        QCOMPARE(o["frame"].toObject()["packets"].toInt(), 500);
+        QCOMPARE(o["views"]["overview"]["load"]["packets"].toInt(), 500);
         QCOMPARE(o["views"].toObject().size(), 9);
         QVERIFY(o["traffic"]["minutes"].toDouble() >= 1 && o["chart"]["plotMilliseconds"]["worst"].isDouble());
         QCOMPARE(o["views"]["locks"]["lock"]["clients"].toInt(), 200);

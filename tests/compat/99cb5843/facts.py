@@ -67,4 +67,5 @@ def progress() -> None:
 @opens(*STUDENTS)
 def lists() -> None:
     for name, students in STUDENTS.items():
-        same(name, [row[1:3] for row in code_rows(name)], [[student, "won"] for student in students])
+        encoding = {"codes-gbk.csv": "gbk", "codes-1252.csv": "windows-1252"}.get(name, "utf-8")
+        same(name, [row[1:3] for row in code_rows(f"{name} --encoding {encoding}")], [[student, "won"] for student in students])

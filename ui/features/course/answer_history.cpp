@@ -3,8 +3,10 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <array>
 #include <optional>
+#include <vector>
 
 namespace zab {
 
@@ -29,6 +31,17 @@ QString AnswerHistory::text() const {
 void AnswerHistory::add(GivenAnswer answer) {
     answer.stamp = std::max(answer.stamp, m_all.empty() ? 0 : m_all.rbegin()->stamp + 1);
     m_all.insert(answer);
+}
+
+void AnswerHistory::merge(const AnswerHistory& other, QDate today) {
+    const unsigned solved = standing(today).casesInARow | other.standing(today).casesInARow;
+    std::vector<GivenAnswer> unshared;
+    std::ranges::set_symmetric_difference(m_all, other.m_all, std::back_inserter(unshared));
+    m_all.insert(other.m_all.begin(), other.m_all.end());
+    if ((standing(today).casesInARow & solved) == solved) return;
+    // It may be tomorrow already in another time zone.
+    for (const GivenAnswer& one : unshared)
+        if (!one.isRight && one.day > today.toJulianDay() + 1) m_all.erase(one);
 }
 
 Standing AnswerHistory::standing(QDate today, unsigned needed) const {

@@ -38,7 +38,8 @@ public:
     const std::set<GivenAnswer>& all() const { return m_all; }
     /// The answer becomes the newest one, whatever its stamp says.
     void add(GivenAnswer answer);
-    void merge(const AnswerHistory& other) { m_all.insert(other.m_all.begin(), other.m_all.end()); }
+    /// Nobody knows when a miss with a future date really came, so it is left out if it would undo solved cases.
+    void merge(const AnswerHistory& other, QDate today);
     /// A skill is mastered once it has the `needed` cases in a row, and a question needs none. A miss or an unmastered
     /// skill is due on the next day. Then right answers put the reviews 1, 3, 7 and 21 days apart.
     Standing standing(QDate today, unsigned needed = 0) const;

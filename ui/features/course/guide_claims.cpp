@@ -182,7 +182,7 @@ constexpr GuideEntry kGuideClaims[] = {
      {.truth = Truth::Right}),
     guideClaim("vote-round", GuideTopic::Voting,
      QT_TRANSLATE_NOOP("Guide", "A server checks whether a vote belongs to its own round, and acts according to how the two rounds compare."),
-     QT_TRANSLATE_NOOP("Guide", "It ignores a vote from an older round, and joins a newer round."),
+     QT_TRANSLATE_NOOP("Guide", "It ignores a vote from an older round, and replies with its own vote. It joins a newer round."),
      "判断票据是否有效, 是否是本次投票",
      {.truth = Truth::Right}),
     guideClaim("vote-looking", GuideTopic::Voting,

@@ -9,7 +9,6 @@
 #include <QSettings>
 
 #include <array>
-#include <bit>
 
 namespace zab {
 namespace {
@@ -64,7 +63,7 @@ int revisionOf(const GuideEntry& claim) { return claim.grade.value_or(ClaimGrade
 bool isRecordingProgress = true;
 QDate dayOfTest;
 
-/// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
+/// The settings, with the record in today's format.
 /// Opening the settings writes what is pending, so a change that must be stored whole uses one object throughout.
 class StudySettings : public QSettings {
 public:
@@ -173,20 +172,13 @@ std::optional<Truth> storedJudgment(const GuideEntry& claim, int revision) {
     return std::nullopt;
 }
 
-int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
-
-/// Adds the answer to the entry's history. The fields `number` and `day` are those that older releases read.
-AnswerHistory addAnswer(StudySettings& settings, const QString& id, GivenAnswer answer) {
+void addAnswer(StudySettings& settings, const QString& id, GivenAnswer answer) {
     AnswerHistory history = historyIn(storedFields(id, settings));
     answer.stamp = QDateTime(StudyRecord::today(), QTime::currentTime()).toSecsSinceEpoch();
     answer.day = StudyRecord::today().toJulianDay();
     history.add(answer);
-    const int number = answersSoFar(settings) + 1;
-    settings.store(studyKey(QStringLiteral("count")), number);
-    settings.store(studyKey(id, "number"), number);
     settings.store(studyKey(id, "day"), StudyRecord::today().toString(Qt::ISODate));
     settings.store(studyKey(id, "history"), history.text());
-    return history;
 }
 
 std::vector<StudyRecord::Item> questionsWhere(bool (*isIt)(const std::string&)) {
@@ -244,11 +236,7 @@ void StudyRecord::noteProblem(const Problem& problem, int question, bool right) 
     }
     const unsigned cases = !right || rightAnswers == problem.questions.size() ? 1U << caseOf(problem.name) : 0;
     StudySettings settings;
-    const AnswerHistory history =
-        addAnswer(settings, idOfSkill(skill), {.isRight = right, .cases = cases, .seed = seed, .question = question});
-    const int inARow = std::popcount(history.standing(today()).casesInARow);
-    settings.store(studyKey(idOfSkill(skill), "streak"),
-                   inARow >= casesOf(skill) ? kStreakOfMastery : std::min(inARow, kStreakOfMastery - 1));
+    addAnswer(settings, idOfSkill(skill), {.isRight = right, .cases = cases, .seed = seed, .question = question});
 }
 
 bool StudyRecord::isSolved(const ProblemName& name) {
@@ -368,7 +356,6 @@ QString StudyRecord::addFile(const QByteArray& json) {
         return QCoreApplication::translate("StudyRecord", "It is damaged, or has no study progress.");
     StudySettings settings;
     const QJsonObject entries = file[u"entries"].toObject();
-    int answers = answersSoFar(settings);
     for (const QString& id : entries.keys()) {
         if (id.isEmpty()) continue;
         const auto inFile = [&](const char* name) { return entries[id][QLatin1String(name)].toString(); };
@@ -377,12 +364,10 @@ QString StudyRecord::addFile(const QByteArray& json) {
         StudyFields merged = areTheirsBetter ? own : theirs;
         merged.insert(areTheirsBetter ? theirs : own);
         AnswerHistory history = historyIn(own);
-        history.merge(historyIn(theirs));
+        history.merge(historyIn(theirs), today());
         if (merged.contains(QStringLiteral("history"))) merged[QStringLiteral("history")] = history.text();
         for (const auto& [name, value] : merged.asKeyValueRange()) settings.store(studyKey(id + u'/' + name), value);
-        answers = std::max(answers, std::min(theirs[QStringLiteral("number")].toInt(), 1'000'000));
     }
-    settings.store(studyKey(QStringLiteral("count")), answers);
     return {};
 }
 

@@ -52,9 +52,11 @@ ProblemName unprintedProblem(ProblemName name, std::set<std::string>& printed) {
 std::vector<Picture> problemPages(const std::vector<Skill>& skills, std::int64_t seed, SheetSide side,
                                   const QPageSize& paper, std::set<std::string>& printed) {
     const bool isKey = side == SheetSide::Key;
+    // Another version may make other problems from the same seed, so a key fits only a sheet of its own version.
     const QString title = (isKey ? ExportText::tr("Answer key for sheet %1: do not distribute")
                                  : ExportText::tr("ZooKeeper problems, sheet %1"))
-                              .arg(seed);
+                              .arg(seed) +
+                          QStringLiteral(" · ZabLab " ZAB_VERSION);
     PageWriter writer({}, paper);
     writer.addText(title, FontRole::Strong, Ink::Text, PageWriter::kTitlePixels);
     if (!isKey) writer.addText(ExportText::tr("Name:"), FontRole::Body, Ink::Text, PageWriter::kBodyPixels);

@@ -9,6 +9,8 @@
 #include "ui/words/narration/reading_time.h"
 
 #include <QBuffer>
+#include <QDir>
+#include <QOperatingSystemVersion>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -149,7 +151,11 @@ Made Video::gif(const Pulse& pulse) const {
 }
 
 Made Video::webm(const Pulse& pulse) const {
-    const QString program = QStandardPaths::findExecutable(QStringLiteral("ffmpeg"));
+    // An app that Finder has started lacks Homebrew's folders on its PATH.
+    QStringList folders = qEnvironmentVariable("PATH").split(QDir::listSeparator(), Qt::SkipEmptyParts);
+    if (QOperatingSystemVersion::currentType() == QOperatingSystemVersion::MacOS)
+        folders << QStringLiteral("/opt/homebrew/bin") << QStringLiteral("/usr/local/bin");
+    const QString program = QStandardPaths::findExecutable(QStringLiteral("ffmpeg"), folders);
     if (program.isEmpty())
         return ExportText::tr("WebM export requires ffmpeg, which is not installed. GIF export works without it.");
     // Each picture is a file, and a list says how long it stays: a sentence of five seconds is then encoded once, not
@@ -160,17 +166,18 @@ Made Video::webm(const Pulse& pulse) const {
         return folder.isValid() && !files::writeFile(path, bytes.toStdString(), {.syncs = false});
     };
     QByteArray list = "ffconcat version 1.0\n", name;
+    const QByteArray rate = "\noption framerate 100\n";  // Otherwise, ffmpeg rounds each duration to 40 ms.
     int count = 0;
     const bool isPlayed =
         play([&](double part) { return pulse(part / 2); },
              [&](const QImage& picture, int milliseconds) {
                  name = QByteArray::number(++count) + ".png";
-                 list += "file " + name + "\nduration " + QByteArray::number(milliseconds / 1000.0) + '\n';
+                 list += "file " + name + rate + "duration " + QByteArray::number(milliseconds / 1000.0) + '\n';
                  QBuffer png;
                  return picture.save(&png, "PNG", 85) && store(name, png.data());
              });
     QFile made(folder.filePath(QStringLiteral("film.webm")));
-    list += "file " + name + '\n';  // else the last one would not stay
+    list += "file " + name + rate;  // else the last one would not stay
     if (!isPlayed || !store("list", list))
         return ExportText::tr("There is not enough space in the temporary folder for the video frames.");
     QProcess ffmpeg;
@@ -178,7 +185,7 @@ Made Video::webm(const Pulse& pulse) const {
     ffmpeg.start(
         program,
         QProcess::splitCommand(
-            u"-nostdin -v error -progress pipe:1 -f concat -i list -fps_mode vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
+            u"-nostdin -v error -progress pipe:1 -f concat -safe 0 -i list -fps_mode vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
     for (double done = 0; ffmpeg.state() != QProcess::NotRunning; ffmpeg.waitForFinished(100)) {
         while (ffmpeg.canReadLine())
             if (const QByteArray line = ffmpeg.readLine(); line.startsWith("frame="))

@@ -9,9 +9,9 @@ namespace zab {
 /// Whether the text has more than one cell.
 bool isBlockOfCells(const QString& text);
 
-/// Fills the plan from this row and column on, and adds voters as needed. A header and the servers' names are skipped,
-/// and a word such as "leader" sets the state. Returns nothing if the block needs more than kMaxServers rows.
-std::optional<EnsemblePlan> withPastedBlock(EnsemblePlan plan, ServerId firstRow, QString EnsemblePlan::Row::* column,
-                                            const QString& text);
+/// Fills the plan from this row and column on, and adds voters as needed. A header says which column is which, and a
+/// word such as "leader" sets the state. Returns one sentence if the block is ambiguous or too large.
+std::variant<EnsemblePlan, QString> withPastedBlock(EnsemblePlan plan, ServerId firstRow,
+                                                    QString EnsemblePlan::Row::* column, const QString& text);
 
 }  // namespace zab

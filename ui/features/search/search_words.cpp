@@ -3,9 +3,9 @@
 
 #include "engine/script/language/words.h"
 
-#include <QDataStream>
 #include <QFile>
 #include <QRegularExpression>
+#include <QXmlStreamReader>
 
 #include <algorithm>
 #include <array>
@@ -21,23 +21,18 @@ QStringList fixedPieces(QString text) {
     return text.remove(mnemonic).toCaseFolded().split(placeholder, Qt::SkipEmptyParts);
 }
 
-/// QTranslator neither lists its texts nor translates backwards. A .qm file is a magic number and tagged blocks; one of
-/// them holds the tagged fields of all messages.
+/// QTranslator neither lists its texts nor translates backward, so this reads the file that it was made from.
 std::vector<BothLanguages> readBothLanguages() {
-    constexpr quint8 kMagicBytes = 16, kMessages = 0x69, kEnd = 1, kTranslation = 3, kSource = 6;
-    QFile file(QStringLiteral(":/i18n/zablab_zh_CN.qm"));
+    QFile file(QStringLiteral(":/i18n/zablab_zh_CN.ts"));
     if (!file.open(QIODevice::ReadOnly)) return {};
-    QDataStream blocks(file.readAll().mid(kMagicBytes));
-    quint8 tag = 0;
-    QByteArray block, english, other;
-    while (tag != kMessages && !blocks.atEnd()) blocks >> tag >> block;
     std::vector<BothLanguages> all;
-    QString chinese;
-    for (QDataStream fields(block); !fields.atEnd() && fields.status() == QDataStream::Ok;) {
-        fields >> tag;
-        if (tag == kEnd) all.push_back({fixedPieces(QString::fromUtf8(english)), fixedPieces(chinese)});
-        else if (tag == kTranslation) fields >> chinese;
-        else fields >> (tag == kSource ? english : other);
+    QString english;
+    for (QXmlStreamReader xml(&file); !xml.atEnd();) {
+        if (xml.readNext() != QXmlStreamReader::StartElement) continue;
+        if (xml.name() == u"source") english = xml.readElementText();
+        if (xml.name() != u"translation") continue;
+        const QString chinese = xml.readElementText(QXmlStreamReader::IncludeChildElements).trimmed();
+        all.push_back({fixedPieces(english), fixedPieces(chinese)});
     }
     return all;
 }

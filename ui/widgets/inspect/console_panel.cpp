@@ -238,6 +238,7 @@ bool ConsolePanel::enterLine(const QString& line) {
     if (m_history.isEmpty() || m_history.last() != line) m_history << line;
     m_recalled = static_cast<int>(m_history.size());
     const std::string typed = line.toStdString();
+    if (zkcli::withoutPrompt(typed) == "clear") return m_output->clear(), true;
     const bool asksForHelp = zkcli::withoutPrompt(typed) == "help" || typed == "?";
     if (const auto shell = zkcli::parseShellLine(typed)) return enterShell(*shell, line);
     if (const auto invocation = zkcli::parseInvocation(typed); invocation && !asksForHelp) return enterZkCli(*invocation, line);
@@ -450,41 +451,6 @@ void ConsolePanel::printNewEvents() {
         if (e.kind == EventKind::ClientReply) printData(e);
     }
     if (left) print(tr("… and %1 more").arg(left), Tone::Answer);
-}
-
-void ConsolePanel::recall(int direction) {
-    if (m_history.isEmpty()) return;
-    const int size = static_cast<int>(m_history.size());
-    if (m_recalled == size) m_typed = m_input->text();
-    m_recalled = std::clamp(m_recalled + direction, 0, size);
-    m_input->setText(m_recalled == size ? m_typed : m_history[m_recalled]);
-}
-
-bool ConsolePanel::takesKey(const QKeyEvent& event, bool isInLines) {
-    const int key = event.key();
-    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    // In a begun line, Tab never moves on: the rest of the line would be taken as shortcuts.
-    if (key == Qt::Key_Tab && event.modifiers() == Qt::NoModifier && !m_input->text().isEmpty() && !isInLines) {
-        complete();
-    } else if (isEnter && event.modifiers().testFlag(Qt::ShiftModifier)) {
-        enterNextLine();
-    } else if (isEnter && isInLines) {
-        enter(m_input->text());
-    } else if (key == Qt::Key_Escape && isBusy()) {
-        m_bench.client.cancel();
-        returnWaiting();
-    } else if ((key == Qt::Key_Up || key == Qt::Key_Down) && !isInLines) {
-        recall(key == Qt::Key_Up ? -1 : 1);
-    } else {
-        return false;
-    }
-    return true;
-}
-
-bool ConsolePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == m_input && event->type() == QEvent::Show && m_output->document()->isEmpty()) print(echoOfLastAction(m_bench.feed), Tone::Input);
-    const bool isKey = (watched == m_input || watched == m_lines) && event->type() == QEvent::KeyPress;
-    return (isKey && takesKey(*static_cast<QKeyEvent*>(event), watched == m_lines)) || Card::eventFilter(watched, event);
 }
 
 void ConsolePanel::retranslate() {

@@ -13,6 +13,7 @@ namespace zab {
 ZkCliDriver::ZkCliDriver(const Workbench& bench) : m_bench(bench) {
     connect(&bench.client, &LabClient::asked, this, [this] { m_userActed = true; });
     connect(&bench.client, &LabClient::scriptChanged, this, [this] { m_terminal.forgetClients(); });
+    connect(&bench.client, &LabClient::startedOver, this, [this] { m_terminal.forgetClients(); });
     connect(&bench.client, &LabClient::runOpened, this, [this] {
         m_terminal.rewind(0);
         if (isBusy()) interrupt();

@@ -33,7 +33,7 @@ public:
         if (paths.size() != 1 || !paths.first().contains(u'.' + QLatin1String(kProgressEnding), Qt::CaseInsensitive))
             return false;
         QString problem;
-        if (const std::optional<std::string> text = readTextFile(paths.first(), problem))
+        if (const std::optional<std::string> text = readTextFile(paths.first(), std::nullopt, problem))
             if (const QString why = StudyRecord::addFile(QByteArray::fromStdString(*text)); !why.isEmpty())
                 problem = tr("Cannot load %1. %2").arg(shownPath(paths.first()), why);
         emit study.recordChanged();

@@ -11,6 +11,7 @@
 #include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
@@ -98,13 +99,27 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons})
         column->addWidget(part, part == scroll ? 1 : 0);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_erase, &QPushButton::clicked, this, [this] {
+    connect(m_erase, &QPushButton::clicked, this, &StudyMap::askToErase);
+    showRecord();
+    resize((QSize(62, 39) * fontMetrics().height()).boundedTo(window.size() * 0.96));
+}
+
+void StudyMap::askToErase() {
+    auto* box =
+        new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"),
+                        tr("Delete all your answers, mastered skills and won challenges? You cannot undo that."),
+                        QMessageBox::Discard | QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    QAbstractButton* erase = box->button(QMessageBox::Discard);
+    erase->setText(tr("Delete my progress"));
+    erase->setObjectName(QStringLiteral("reallyErase"));
+    connect(erase, &QAbstractButton::clicked, this, [this] {
         StudyRecord::erase();
         showRecord();
         emit m_study.recordChanged();
     });
-    showRecord();
-    resize((QSize(62, 39) * fontMetrics().height()).boundedTo(window.size() * 0.96));
+    box->open();
 }
 
 /// A row for each topic, with its skills and its lessons.

@@ -25,6 +25,7 @@ signals:
     void saveWanted();
 
 private:
+    void askToErase();
     QWidget* makeMap(const Appearance& appearance);
     void showRecord();
 

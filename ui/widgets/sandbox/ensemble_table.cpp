@@ -77,11 +77,12 @@ void EnsembleTable::paste(ServerId server, QString EnsemblePlan::Row::* column, 
     // As in a spreadsheet, the block replaces what the cell had.
     const QString copied = QGuiApplication::clipboard()->text();
     const QString block = isBlockOfCells(copied) && typed.contains(copied.trimmed()) ? copied : typed;
-    const std::optional<EnsemblePlan> filled = withPastedBlock(m_plan, server, column, block);
+    const std::variant<EnsemblePlan, QString> pasted = withPastedBlock(m_plan, server, column, block);
+    const auto* filled = std::get_if<EnsemblePlan>(&pasted);
     if (filled) m_plan = *filled;
     emit edited();
     if (filled) return;
-    m_problem->setText(tr("Nothing was pasted, because an ensemble can have at most %1 servers.").arg(kMaxServers));
+    m_problem->setText(std::get<QString>(pasted));
     m_problem->show();
 }
 

@@ -74,8 +74,11 @@ private slots:
         Branches branches;
         cutInsteadOfCrash(branches);
         branches.keep(branches.shownId(), "mine", "look at S5");
+        cutInsteadOfCrash(branches);
+        const int unpinned = branches.shownId();
         branches.open(scriptOf("servers 3\n"));
         for (std::size_t i = 0; i < Branches::kMost + 5; ++i) branches.openBeside(scriptOf("servers 1\n"));
+        QCOMPARE(std::ranges::count(branches.infos(), unpinned, &BranchInfo::id), 1);
         QVERIFY(branches.infos().size() < Branches::kMost + 5);
         QCOMPARE(branches.infos()[1].note, "look at S5");
         QCOMPARE(branches.infos()[1].parent, BranchInfo::kNone);

@@ -276,14 +276,7 @@ private slots:
     void aListOfCodesIsReadAsSpreadsheetsSaveIt_data() {
         QTest::addColumn<QByteArray>("list");
         QTest::addColumn<QString>("rows");
-        QTest::newRow("GBK") << QByteArray("\xd5\xc5\xc8\xfd,@\r\n") << "1 张三 won|Won: 1 of 1.";
-        QTest::newRow("Windows-1252") << QByteArray("Jos\xe9 M\xfcller;@\r") << "1 José Müller won|Won: 1 of 1.";
-        QTest::newRow("Windows-1252 beyond Latin-1") << QByteArray("\x8aimon;@\n") << "1 Šimon won|Won: 1 of 1.";
-        QTest::newRow("GBK that is also UTF-8") << QByteArray("\xd2\xb6\xc3\xaf,@\n") << "1 叶茂 won|Won: 1 of 1.";
-        QTest::newRow("such a line among GBK")
-            << QByteArray("\xc2\xbd\xc6\xbd,@\n\xd5\xc5\xc8\xfd,@\n") << "1 陆平 won|2 张三 won|Won: 2 of 2.";
         QTest::newRow("UTF-8 of two bytes") << QByteArray("Größer Пётр,@\n") << "1 Größer Пётр won|Won: 1 of 1.";
-        QTest::newRow("two accents together") << QByteArray("Gr\366\337er;@\n") << "1 Größer won|Won: 1 of 1.";
         QTest::newRow("a form") << QByteArray("Timestamp,Your name,Your codes\n2026/10/01 10:00,Bo,@\n")
                                 << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("only one header") << QByteArray("Name,Code\nAda,Code\nBo,@\n")

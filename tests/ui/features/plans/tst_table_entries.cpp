@@ -73,14 +73,29 @@ private slots:
         QTest::newRow("myids") << "myid\t数据\n1\t123\n2\t１２３\n3\t122" << "123/ S|123/ S|122/ S";
         QTest::newRow("sideways") << "SID\t1\t2\t3\t4\nZXID\t8\t8\t7\t7" << "8/ S|8/ S|7/ S|7/ S";
         QTest::newRow("labels") << "Zxid: 0x0\tMode: follower\nleader B: zxid = 1.2\n1.1" << "0x0/ F|1.2/ L|1.1/ F";
+        QTest::newRow("an epoch") << "myid\tepoch\tzxid\n1\t2\t9\n2\t2\t7\n3\t2\t4" << "2.9/ S|2.7/ S|2.4/ S";
+        QTest::newRow("any order") << "名称\tzxid\tmyid\t纪元\nc\t4\t3\t1\na\t9\t1\t2\nb\t7\t2\t2"
+                                   << "2.9/ S|2.7/ S|1.4/ S";
+        QTest::newRow("Markdown") << "Votes\n\n| Server | **zxid** |\n|---|:-:|\n| S2 | `0x7` |\n| S1 | 9 |"
+                                  << "9/ S|0x7/ S|/ S";
+        QTest::newRow("commas") << "myid,zxid\n1,9\n2,7\n3,4" << "9/ S|7/ S|4/ S";
+        QTest::newRow("bare votes") << "1, 10, 0\n2, 8, 0\n3, 9, 0" << "(1, 10, 0)/ S|(2, 8, 0)/ S|(3, 9, 0)/ S";
+        QTest::newRow("no header") << "1\t2\t9\n2\t2\t7\n3\t2\t4" << "need a header";
+        QTest::newRow("an unknown column") << "myid\tweight\tzxid\n1\t2\t9\n2\t2\t7" << "“weight” is unknown";
+        QTest::newRow("one myid twice") << "myid\tzxid\n1\t9\n1\t7" << "its own myid";
+        QTest::newRow("two epochs in a row") << "epoch\tzxid\n3\t2.9\n2\t2.7" << "not a write of the epoch “3”";
         QTest::newRow("zxids that count") << "1\tfollows\n2\tfollows\n3\tleads" << "1/ F|2/ F|3/ L";
     }
     void aPastedBlockFillsTheRows() {
         const QFETCH(QString, block);
         const QFETCH(QString, rows);
         const EnsemblePlan before = stoppedServersWith({"", "", ""});
-        const EnsemblePlan after =
-            withPastedBlock(before, ServerId{1}, &EnsemblePlan::Row::last, block).value_or(before);
+        const auto pasted = withPastedBlock(before, ServerId{1}, &EnsemblePlan::Row::last, block);
+        if (const auto* problem = std::get_if<QString>(&pasted)) {
+            QVERIFY2(problem->contains(rows), qPrintable(*problem));
+            return;
+        }
+        const auto& after = std::get<EnsemblePlan>(pasted);
         QStringList seen;
         for (const EnsemblePlan::Row& row : after.voterRows)
             seen << row.last + '/' + row.applied + ' ' + "LFSO"[static_cast<int>(row.state)];

@@ -283,6 +283,20 @@ private slots:
             if (line.endsWith("> ls /")) typists << line.section('>', 0, 0);
         QCOMPARE(typists.join(' '), clients);
     }
+    void redoTakesTheNumbersOfThePrompts() {
+        enter(
+            "[zk: localhost:2181(CONNECTED) 41] create /n\n[zk: localhost:2181(CONNECTED) 42] delete /n\n"
+            "[zk: localhost:2181(CONNECTED) 43] redo 41");
+        expect("This repeats: create /n\nCreated /n");
+    }
+    void clearAndItsKeyEmptyTheConsole() {
+        enter("ls /");
+        enter("clear");
+        QCOMPARE(console().transcript(), QString());
+        enter("ls /");
+        QTest::keyClick(console().input(), Qt::Key_L, Qt::ControlModifier);
+        QCOMPARE(console().transcript(), QString());
+    }
     void aPromptThatFitsTwoTerminalsSaysSoAndFollowsTheSelection() {
         enter(
             "zkCli.sh\n[zk: localhost:2181(CONNECTED) 0] create -e /job\n"

@@ -162,6 +162,8 @@ private slots:
         QCOMPARE(button("path")->text(), "Next: lesson 2");
         trigger("study.progress");
         click("erase");
+        QVERIFY(!StudyRecord::isEmpty());
+        click("reallyErase");
         QCOMPARE(button("path")->text(), "Start here: the first hour");
         QVERIFY(!isMarked(1));
     }
@@ -170,6 +172,7 @@ private slots:
         watchToTheEnd(1);
         trigger("study.progress");
         click("erase");
+        click("reallyErase");
         m_window->findChild<StudyMap*>()->reject();
         trigger("home");
         QVERIFY(StudyRecord::isEmpty() && !isMarked(1));
@@ -227,6 +230,7 @@ private slots:
         const auto* idea = m_window->findChild<StudyMap*>()->findChild<QWidget*>("idea5");
         QCOMPARE(idea->accessibleDescription(), "Correct: 1. Incorrect: 1. Not asked yet: 0.");
         click("erase");
+        click("reallyErase");
         QCOMPARE(idea->accessibleDescription(), "Correct: 0. Incorrect: 0. Not asked yet: 2.");
         QVERIFY(idea->accessibleName().endsWith('?'));  // its idea would be the answer
         QVERIFY(QSettings().allKeys().filter("answers").isEmpty());
