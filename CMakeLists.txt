@@ -141,6 +141,7 @@ set(CMAKE_AUTOUIC OFF)       # windows are written in C++
 # AUTOMOC lets moc read all that a header includes: 23 s instead of 1 for the window, and nothing comes of it.
 set(CMAKE_AUTOMOC OFF)
 
+add_compile_definitions(ZAB_VERSION="${PROJECT_VERSION}")
 include(app/build/batches.cmake)
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
@@ -169,6 +170,8 @@ if(NOT ZAB_PURE_ENGINE)
     qt_add_translations(zab_resources TS_FILES ${translations} RESOURCE_PREFIX "/i18n"
         SOURCES ${translatedSources} "${PROJECT_BINARY_DIR}/lesson_texts.h"
         INCLUDE_DIRECTORIES "${PROJECT_SOURCE_DIR}" LUPDATE_OPTIONS -no-obsolete -locations none)
+
+    qt_add_resources(zab_resources bothLanguages PREFIX "/i18n" BASE translations FILES ${translations})  # for the search
 
     # English needs no translation but "1 session" and "2 sessions": a file of plurals alone, written by hand, held by tst_translations.
     add_custom_command(OUTPUT "${PROJECT_BINARY_DIR}/zablab_en.qm" DEPENDS translations/plurals/zablab_en.ts
@@ -289,8 +292,6 @@ if(NOT ZAB_PURE_ENGINE)
 endif()
 
 # --- programs ---------------------------------------------------------------------------------------------------------
-
-add_compile_definitions(ZAB_VERSION="${PROJECT_VERSION}")
 
 if(EMSCRIPTEN)
     include(app/package/web/program.cmake)

@@ -239,17 +239,11 @@ int benchWindow(Appearance& look, EventId events) {
     const int frames = events < 100'000 ? 5 : kFrames / 2;
     const QJsonObject views =
         benchViews(look.theme(), serversWithZnodes(static_cast<int>(events / 10))->servers, frames);
-    // The output repeats this as "frame" for compatibility.
-    const QJsonObject frame = views["overview"]["load"].toObject();
-    const QJsonObject out{{"handOver", handOver(look, events)},
-                          {"frame", frame},
-                          {"views", views},
-                          {"chart", benchChart(look.theme(), frames)},
-                          {"classroom", benchClassroom(look, 3 * frames)},
-                          {"traffic", trafficInWindow(look, events)},
-                          {"timeline", timeline(look, events)},
-                          {"plots", plotsUnderTraffic(look, events)},
-                          {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
+    const QJsonObject out{
+        {"handOver", handOver(look, events)},        {"views", views},
+        {"chart", benchChart(look.theme(), frames)}, {"classroom", benchClassroom(look, 3 * frames)},
+        {"traffic", trafficInWindow(look, events)},  {"timeline", timeline(look, events)},
+        {"plots", plotsUnderTraffic(look, events)},  {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     platform::print(stdout, QJsonDocument(out).toJson(QJsonDocument::Compact).toStdString());
     return 0;
 }

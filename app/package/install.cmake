@@ -55,7 +55,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-qpa-plugins")                                                   # loaded, not linked
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-translations-l10n, qt6-wayland, fonts-inter, fonts-jetbrains-mono, fonts-dejavu-core, fonts-wqy-microhei")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "bubblewrap, qt6-translations-l10n, qt6-wayland, fonts-inter, fonts-jetbrains-mono, fonts-dejavu-core, fonts-wqy-microhei")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, fcitx5-frontend-qt6")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "visual ZooKeeper simulator for teaching")
 set(CPACK_PACKAGE_DESCRIPTION "ZabLab runs a whole ZooKeeper ensemble in slow motion. You can watch every vote

@@ -28,7 +28,7 @@ class Clone:
         folder = tempfile.TemporaryDirectory(prefix="my clone ")
         case.addCleanup(folder.cleanup)
         self.top = pathlib.Path(folder.name).resolve()
-        for name in ("lab", "CMakeLists.txt", "tests/skipped_cases.sh", "app/build/jobs.sh", "app/build/progress.sh",
+        for name in ("lab", "CMakeLists.txt", "tests/skipped_cases.sh", "app/build/jobs.sh",
                      "tests/slow_tests.txt", ".ci/run", ".ci/install", ".ci/test-packages"):
             (self.top / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.top / name)
@@ -352,22 +352,11 @@ class Build(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(self.jobs(available(64) | files)[0], wanted)
 
-    def test_a_killed_compiler_gets_a_sentence_and_a_mistake_does_not(self):
-        for output, is_killed in [("c++: fatal error: Killed signal terminated program cc1plus", True), ("", True),
-                                  ("a.cpp:3:5: 错误：缺少分号", False), ("fatal error: No space left on device", False),
-                                  ("LLVM ERROR: out of memory", True), ("a.cpp:1:2: error: no member named Killed", False)]:
-            with self.subTest(output):
-                clone = Clone(self, FEDORA)
-                clone.builds_by(f"echo 'FAILED: batches/a.cpp.o '; echo 'c++ -Werror -c a.cpp'; [ -z '{output}' ] || echo '{output}'; "
-                                "echo 'ninja: build stopped: subcommand failed.'; exit 1")
-                self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
-                self.assertIn(output, clone.said)
-                self.assertEqual("CMAKE_BUILD_PARALLEL_LEVEL=1" in clone.said, is_killed, clone.said)
-
-    def test_a_build_that_vanishes_ends_the_progress(self):
+    def test_a_failed_build_shows_its_error_and_runs_no_test(self):
         clone = Clone(self, FEDORA)
-        clone.builds_by("kill $PPID")
+        clone.builds_by("echo 'a.cpp:3:5: error'; exit 1")
         self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
+        self.assertIn("a.cpp:3:5: error", clone.said)
 
     def test_a_folder_of_an_older_cmake_is_configured_again(self):
         clone = Clone(self, FEDORA)
@@ -376,52 +365,6 @@ class Build(unittest.TestCase):
             cache.write("CMAKE_CACHE_MAJOR_VERSION:INTERNAL=3\n")
         clone.lab("test")
         self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release"])
-
-    def replay(self, clone, batches, jobs):
-        """Builds on a made-up clock, and returns the second at which each compiler call ends."""
-        (clone.top / "build/batches").mkdir()
-        free_at, ends, commands = [0] * jobs, [], []
-        for target, name, level, sources, seconds in batches:
-            output = f"CMakeFiles/{target}.dir/" + (f"batches/{name}.cpp.o" if sources else "cmake_pch.hxx.pch")
-            (clone.top / f"build/batches/{name}.cpp").write_text('#include "a.cpp"\n' * sources)
-            commands.append(f'c++ -O2 {level} -o {output} -c "{clone.top}/build/batches/{name}.cpp"')
-            free_at.sort()
-            free_at[0] += seconds
-            ends.append((free_at[0], output))
-        ends.sort()
-        steps = [f"at {end}\nstep Building CXX object {output}\n" for end, output in ends]
-        (clone.top / "steps").write_text("step Generating a.moc\n" + "".join(steps))
-        (clone.top / "commands").write_text("\n".join(commands) + f"\nc++ -O2 {ends[-1][1]} -o zablab\n")
-        (clone.top / "clock").write_text("""unset SECONDS; SECONDS=0
-            read() { builtin read "$@" || return; [[ ${line:-} != "at "* ]] || SECONDS=${line#at }; }""")
-        clone.fake("bin/ninja", 'case "$*" in *" -v"*) cat commands ;; *) cat steps ;; esac')
-        clone.builds_by("cat steps")
-        code = clone.lab("test", CMAKE_BUILD_PARALLEL_LEVEL=str(jobs), BASH_ENV=str(clone.top / "clock"))
-        self.assertEqual(code, 0, clone.said)
-        return [end for end, _ in ends]
-
-    def test_the_estimates_fit_a_recorded_first_build(self):
-        lines = (ROOT / "tests/app/first_build.tsv").read_text().splitlines()
-        rows = [line.split() for line in lines if not line.startswith("#")]
-        batches = [(*names, int(sources), int(seconds)) for *names, sources, seconds, _ in rows]
-        for jobs in 1, 2, 4, 8:
-            with self.subTest(jobs=jobs):
-                clone = Clone(self, FEDORA)
-                ends = self.replay(clone, batches, jobs)
-                estimates = re.findall(r"(\d+) of \d+ compiled, (?:about|less than) (\w+) minutes? left", clone.said)
-                self.assertGreater(len(estimates), len(batches) / 2)
-                for done, minutes in estimates:
-                    left = (ends[-1] - ends[int(done) - 1]) / 60
-                    self.assertAlmostEqual(1 if minutes == "a" else int(minutes), left, delta=1 + left / 4)
-                least, most = re.search(r"Expect (\d+) to (\d+) minutes", clone.said).groups()
-                self.assertTrue(int(least) <= ends[-1] / 60 <= int(most), (least, ends[-1] / 60, most))
-
-    def test_a_long_build_says_how_long_it_takes_and_how_far_it_is(self):
-        clone = Clone(self, FEDORA)
-        self.replay(clone, [("x", f"b_{n}", "-O2", 20, 30) for n in range(40)], 2)
-        self.assertRegex(clone.said, r"compiling 40 batches, 2 at a time. Expect \d+ to \d+ minutes")
-        self.assertRegex(clone.said, r"(?s)1 of 40 compiled\n.*20 of 40 compiled, .* left\n.*40 of 40 compiled\n")
-        self.assertNotIn("a.moc", clone.said)
 
     def test_clang_is_used_if_it_works_and_nothing_else_is_asked_for(self):
         for code, variables, wanted in (0, {}, "clang++"), (1, {}, ""), (0, {"CXX": "g++"}, "g++"):

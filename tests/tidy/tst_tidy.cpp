@@ -272,23 +272,15 @@ Problems translatedTexts(const SourceFile& file) {
                          "a text that a person sees goes through tr(): %1");
 }
 
-// --- lengths: these lists may only shrink -----------------------------------------------------------------------------
+// --- lengths ----------------------------------------------------------------------------------------------------------
 
 constexpr int kMaxFileLines = 500;
 constexpr int kMaxFunctionLines = 70;
 
-const QHash<QString, int>& longFiles() {
-    static const QHash<QString, int> table{};
-    return table;
-}
-
 Problems fileLength(const SourceFile& file) {
     if (!file.isCpp()) return {};
     const int length = int(file.text.count('\n'));
-    const int allowed = longFiles().value(file.path, kMaxFileLines);
-    if (length > allowed) return {QString("%1: %2 lines, %3 are allowed: split it").arg(file.path).arg(length).arg(allowed)};
-    if (longFiles().contains(file.path) && length < allowed)
-        return {QString("%1: has shrunk to %2 lines: let its entry shrink too").arg(file.path).arg(length)};
+    if (length > kMaxFileLines) return {QString("%1: %2 lines, %3 are allowed: split it").arg(file.path).arg(length).arg(kMaxFileLines)};
     return {};
 }
 
@@ -413,13 +405,6 @@ private slots:
             if (file.isCpp()) QVERIFY2(++sources[file.folder()] <= 45, qPrintable(file.folder() + " has more than 45 sources: split it"));
         QVERIFY(QDir(ZAB_SOURCE_DIR "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot).size() <= 9);
         QVERIFY(QDir(ZAB_SOURCE_DIR "/ui").entryList(QDir::Dirs | QDir::NoDotAndDotDot).size() <= 8);
-    }
-
-    void longFilesExist() {
-        for (auto it = longFiles().begin(); it != longFiles().end(); ++it) {
-            QVERIFY2(QFile::exists(ZAB_SOURCE_DIR "/" + it.key()), qPrintable(it.key() + " is gone: so is its entry"));
-            QVERIFY2(it.value() > kMaxFileLines, qPrintable(it.key() + " needs no entry any more"));
-        }
     }
 
     /// A section has the same number in every language, or a link would lead elsewhere.
