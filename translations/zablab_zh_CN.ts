@@ -195,6 +195,26 @@
         <source>&apos;%1&apos; may be the solution, but it is not a .py or .java file. Check it, and save its code as %2 or %3.</source>
         <translation>“%1”可能是答案，但它不是 .py 或 .java 文件。请检查，并把其中的代码保存为 %2 或 %3。</translation>
     </message>
+    <message>
+        <source>This result depends on timing, because the clients did not act in the same order in every run. The grader can fix that order with before_request.</source>
+        <translation>这个结果取决于时序，因为各次运行中客户端的先后顺序不同。评分程序可以用 before_request 固定这个顺序。</translation>
+    </message>
+    <message>
+        <source>Grading a class needs a sandbox for the students&apos; code: install bubblewrap on Linux, or add --no-sandbox to run that code with your own rights.</source>
+        <translation>给全班评分需要一个沙箱来运行学生的代码：请在 Linux 上安装 bubblewrap，或者加上 --no-sandbox，以你自己的权限运行这些代码。</translation>
+    </message>
+    <message>
+        <source>The sandbox for the students&apos; code does not work on this computer (%1), so grade elsewhere, or add --no-sandbox to run that code with your own rights.</source>
+        <translation>运行学生代码的沙箱在这台电脑上无法使用（%1），请换一台电脑评分，或者加上 --no-sandbox，以你自己的权限运行这些代码。</translation>
+    </message>
+    <message>
+        <source>The student&apos;s name in &apos;%1&apos; cannot be decoded, so rename it, or name its encoding, as in --encoding %2.</source>
+        <translation>“%1”中的学生姓名无法解码，请改名，或者指明它的编码，例如 --encoding %2。</translation>
+    </message>
+    <message>
+        <source>Python does not know the encoding &apos;%1&apos;.</source>
+        <translation>Python 不认识编码“%1”。</translation>
+    </message>
 </context>
 <context>
     <name>Branch</name>
@@ -5361,10 +5381,6 @@
         <translation>%1 的 %2 和 leader 的最后一次写入 %3 同属一个 epoch，所以截断日志就够了。</translation>
     </message>
     <message>
-        <source>%1&apos;s %2 has to go, but the leader has writes of epoch %3. ZooKeeper sends no TRUNC across epochs.</source>
-        <translation>%1 的 %2 确实要去掉，但 leader 已有 epoch %3 的写入。ZooKeeper 不会跨 epoch 发 TRUNC。</translation>
-    </message>
-    <message>
         <source>A server that has missed writes needs a SNAP.</source>
         <translation>只要错过了写入，就得用 SNAP。</translation>
     </message>
@@ -5489,6 +5505,22 @@
     <message>
         <source>Notifications: %1. A watch reports only the next change after it was set. Changes without a watch: %2.</source>
         <translation>通知 %1 次。监听只报告设置之后的下一次修改。有 %2 次修改发生时没有监听。</translation>
+    </message>
+    <message>
+        <source>%1 (note that %2)</source>
+        <translation>%1（注意：%2）</translation>
+    </message>
+    <message>
+        <source>this file is not plain text: save it as plain text with UTF-8 encoding</source>
+        <translation>此文件不是纯文本：请将它保存为 UTF-8 编码的纯文本</translation>
+    </message>
+    <message>
+        <source>This repeats: %1</source>
+        <translation>重复的命令是：%1</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 has to go, but the leader has writes of epoch %3. So it sends SNAP instead.</source>
+        <translation>%1 的 %2 确实要去掉，但 leader 已有 epoch %3 的写入，所以它改发 SNAP。</translation>
     </message>
 </context>
 <context>
@@ -8206,10 +8238,6 @@
         <translation>服务器会检查选票是否属于本轮，并根据两个轮次的比较结果作不同的处理。</translation>
     </message>
     <message>
-        <source>It ignores a vote from an older round, and joins a newer round.</source>
-        <translation>旧轮次的选票会被忽略；收到轮次更大的选票，服务器就跳到那一轮。</translation>
-    </message>
-    <message>
         <source>A vote is valid only if it comes from a server that is LOOKING.</source>
         <translation>只有来自 LOOKING 状态服务器的选票才有效。</translation>
     </message>
@@ -8457,6 +8485,10 @@
         <source>All claims of this section are right for ZooKeeper 3.8.</source>
         <translation>这一节的说法对 ZooKeeper 3.8 都是正确的。</translation>
     </message>
+    <message>
+        <source>It ignores a vote from an older round, and replies with its own vote. It joins a newer round.</source>
+        <translation>收到旧轮次的选票，服务器会忽略它，并回复自己的选票；收到轮次更大的选票，就跳到那一轮。</translation>
+    </message>
 </context>
 <context>
     <name>Headless</name>
@@ -8564,10 +8596,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 connected to %2. Its session will expire after %3 of silence.</source>
         <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
-    </message>
-    <message>
-        <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
-        <translation>%1 没有及时收到 %2 的消息，于是判定会话过期。</translation>
     </message>
     <message>
         <source>%1 sent %2 a notification: %3.</source>
@@ -8680,6 +8708,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 decided to expire a session that %2 had asked for, but never learned of.</source>
         <translation>%1 判定一个会话过期：这个会话是 %2 申请的，但 %2 一直不知道它已建立。</translation>
+    </message>
+    <message>
+        <source>%1 had not heard from %2 in time, so it proposed to expire the session, which takes a quorum.</source>
+        <translation>%1 没有及时收到 %2 的消息，于是提议让会话过期，这需要过半同意。</translation>
     </message>
 </context>
 <context>
@@ -11352,6 +11384,42 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 stopped following the leader, with this exception: &quot;%4&quot;.</source>
         <translation>%1 不再跟随 leader，异常是：“%4”。</translation>
+    </message>
+    <message>
+        <source>A clock was set back</source>
+        <translation>有时钟被调回</translation>
+    </message>
+    <message>
+        <source>The logs do not show exactly how far, so the order of events and this summary may be wrong.</source>
+        <translation>日志没有准确显示调回了多少，所以事件的顺序和这份摘要可能有误。</translation>
+    </message>
+    <message>
+        <source>Line %2 of &apos;%1&apos; has bytes that could not be decoded, so a cause may be missed: save the log as UTF-8, or name its encoding, as in --encoding %3.</source>
+        <translation>“%1”的第 %2 行有无法解码的字节，所以可能漏掉某个原因：请把日志保存为 UTF-8，或者指明它的编码，例如 --encoding %3。</translation>
+    </message>
+    <message>
+        <source>No fault shows in these logs. This is the first election of a new ensemble, and %1 won it.</source>
+        <translation>这些日志没有显示故障。这是新集群的第一次选举，%1 当选。</translation>
+    </message>
+    <message>
+        <source>Servers whose data directories were emptied look the same.</source>
+        <translation>如果服务器的数据目录被清空，看起来也是这样。</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 for a leader, as a server does that starts long before a quorum is up.</source>
+        <translation>%1 等了 %2 才有 leader；服务器启动很久之后才凑够过半，就会这样。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 went back by about %2, as after daylight saving time or a correction. Later times here are moved forward by that much, so they differ from the log.</source>
+        <translation>%1 的时钟回退了约 %2，夏令时结束或校时之后就会这样。这里把之后的时间都加上了这个差值，所以与日志不同。</translation>
+    </message>
+    <message>
+        <source>Durations across that change are uncertain, and ZabLab cannot tell from the epochs whether data was lost.</source>
+        <translation>跨越这次变化的时长并不确定，ZabLab 也无法根据 epoch 判断数据是否丢失。</translation>
+    </message>
+    <message>
+        <source>The lines are about %1.</source>
+        <translation>这些行涉及 %1。</translation>
     </message>
 </context>
 <context>
@@ -19888,6 +19956,14 @@ Screenshots: %1, saved in %2</source>
         <source>Each request carries only watch=true. The server keeps one entry, for C1&apos;s connection, and the watchers stay in C1.</source>
         <translation>每个请求都只带 watch=true。服务器只记下一条，即 C1 的连接；Watcher 都留在 C1 里。</translation>
     </message>
+    <message>
+        <source>One rare case differs: a leader that last got a SNAP itself has an empty committed log, so a server that is ahead of it gets a SNAP too.</source>
+        <translation>有一种少见的例外：如果 leader 自己上一次收到的是 SNAP，它的已提交日志就是空的，这时比它超前的服务器也会收到 SNAP。</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.10, a container that has never had a child is deleted after five minutes.</source>
+        <translation>从 ZooKeeper 3.10 起，从未有过子节点的容器会在五分钟后被删除。</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>
@@ -21761,6 +21837,33 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>disabled: %1 (%2)</source>
         <translation>关闭：%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>QuorumText</name>
+    <message>
+        <source>weight: has %1, needs %2</source>
+        <translation>权重：已有 %1，需要 %2</translation>
+    </message>
+    <message>
+        <source>weight %1/%2</source>
+        <translation>权重 %1/%2</translation>
+    </message>
+    <message>
+        <source>needs a weight of %1 of %2</source>
+        <translation>需要权重 %2 中的 %1</translation>
+    </message>
+    <message>
+        <source>groups: has %1, needs %2</source>
+        <translation>分组：已有 %1，需要 %2</translation>
+    </message>
+    <message>
+        <source>%1/%2 groups</source>
+        <translation>%1/%2 组</translation>
+    </message>
+    <message>
+        <source>needs %1 of %2 groups</source>
+        <translation>需要 %2 组中的 %1 组</translation>
     </message>
 </context>
 <context>
@@ -26857,6 +26960,14 @@ Screenshots: %1, saved in %2</source>
         <source>Undid a later action: %1.</source>
         <translation>已撤销后面的一个操作：%1。</translation>
     </message>
+    <message>
+        <source>Read the file in this encoding:</source>
+        <translation>按这种编码读取文件：</translation>
+    </message>
+    <message>
+        <source>Choose an encoding…</source>
+        <translation>选择编码…</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -27474,6 +27585,15 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>auth failed</source>
         <translation>认证失败</translation>
+    </message>
+    <message>
+        <source>a quorum %1</source>
+        <comment>such as: needs 2 of 3 groups</comment>
+        <translation>过半%1</translation>
+    </message>
+    <message>
+        <source>votes: %1 so far</source>
+        <translation>已有 %1 票</translation>
     </message>
 </context>
 <context>
@@ -29997,10 +30117,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 不知道自己的写入有没有执行。</translation>
     </message>
     <message>
-        <source>%1 has a write that the leader, %2, does not have.</source>
-        <translation>%1 上有一个事务，leader %2 却没有。</translation>
-    </message>
-    <message>
         <source>%2 is rejecting %1 because %1 has seen newer data.</source>
         <translation>%1 见过的数据比 %2 的新，%2 拒绝它的连接。</translation>
     </message>
@@ -31011,10 +31127,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>ZooKeeper does not promise that a session ends on time: only a leader with a quorum ends it, and a new leader restarts its timeout.</source>
         <translation>ZooKeeper 不保证会话准时结束：只有得到过半支持的 leader 才能结束会话，而且更换 leader 后会重新计时。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper does not promise to work whenever most servers are running: only voters count.</source>
-        <translation>多数服务器在运行，ZooKeeper 也未必可用：过半只算投票者。</translation>
     </message>
     <message>
         <source>%1 synchronized with the leader, %2, and now serve clients.</source>
@@ -32187,6 +32299,130 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2 had to catch up on write %3 first, because %1&apos;s new session is a write too.</source>
         <translation>%1 新建会话也是一次写入，所以 %2 必须先补上事务 %3。</translation>
+    </message>
+    <message>
+        <source>%1 holds the read lock on %2.</source>
+        <translation>%1 持有读锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is still the elected client for %2.</source>
+        <translation>%1 仍是 %2 的当选客户端。</translation>
+    </message>
+    <message>
+        <source>%1 is the elected client for %2 now.</source>
+        <translation>%1 现在是 %2 的当选客户端。</translation>
+    </message>
+    <message>
+        <source>%2, because it was next in line, but %1 waiters woke up for that.</source>
+        <translation>%2，因为它排在下一位，但为此唤醒了 %1 个等待者。</translation>
+    </message>
+    <message>
+        <source>%2, unless syncLimit (%1) ends the leadership first.</source>
+        <translation>%2，除非 syncLimit（%1）先让 leader 退位。</translation>
+    </message>
+    <message>
+        <source>%2, and leaves it only with %1.</source>
+        <translation>%2，与它在一起的只剩 %1。</translation>
+    </message>
+    <message>
+        <source>%3 (a quorum needs a majority by weight in %1 of the %2 groups).</source>
+        <translation>%3（%2 组中需要有 %1 组的权重过半）。</translation>
+    </message>
+    <message>
+        <source>%3 (a quorum needs more than half of the weight).</source>
+        <translation>%3（需要超过一半的权重）。</translation>
+    </message>
+    <message>
+        <source>%4 (a majority by weight in groups %1; a quorum needs that in %2 of the %3 groups).</source>
+        <translation>%4（权重过半的是第 %1 组；%3 组中需要有 %2 组）。</translation>
+    </message>
+    <message>
+        <source>%4 (weight: %1 of %3; a quorum needs %2).</source>
+        <translation>%4（权重：%3 中的 %1；过半需要 %2）。</translation>
+    </message>
+    <message>
+        <source>The leader, %2, does not have the end of %1&apos;s log.</source>
+        <translation>%1 日志的末尾部分，leader %2 没有。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper does not promise to work because observers are running: only voters count.</source>
+        <translation>即使有 observer 在运行，ZooKeeper 也未必可用：过半只算投票者。</translation>
+    </message>
+    <message>
+        <source>%1 keeps leading, because it still has a quorum.</source>
+        <translation>%1 仍是 leader，因为仍有足够的投票者。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: the working voters are not a quorum.</source>
+        <translation>选不出 leader：可用的投票者不够。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: even the largest side is not a quorum.</source>
+        <translation>选不出 leader：连最大的一侧也不够。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a quorum, so it can commit no new write for now.</source>
+        <translation>%1 没有足够的投票者，所以暂时无法提交新的事务。</translation>
+    </message>
+    <message>
+        <source>%2 can reach no voter but %1.</source>
+        <translation>除了 %1，%2 联系不上其他投票者。</translation>
+    </message>
+    <message>
+        <source>%1 can reach no other voter.</source>
+        <translation>%1 联系不上其他任何投票者。</translation>
+    </message>
+    <message>
+        <source>%1 is counting votes for %2, and has no quorum yet.</source>
+        <translation>%1 正在统计投给 %2 的选票，票数还不够。</translation>
+    </message>
+    <message>
+        <source>%1 is counting votes for itself, and has no quorum yet.</source>
+        <translation>%1 正在统计投给自己的选票，票数还不够。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but must first learn the epochs of a quorum.</source>
+        <translation>%1 赢得了选举，但必须先收到过半服务器的 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but a quorum must first accept its new epoch.</source>
+        <translation>%1 赢得了选举，但必须先有过半服务器接受它的新 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but a quorum must first store its history.</source>
+        <translation>%1 赢得了选举，但必须先有过半服务器保存它的历史。</translation>
+    </message>
+    <message>
+        <source>Write %2 was committed once %1 had acknowledged it.</source>
+        <translation>收到 %1 的 ACK 后，事务 %2 随即提交。</translation>
+    </message>
+    <message>
+        <source>Write %2 has been acknowledged only by %1.</source>
+        <translation>事务 %2 只收到了 %1 的 ACK。</translation>
+    </message>
+    <message>
+        <source>Write %1 has no ACK yet, not even the leader&apos;s own.</source>
+        <translation>事务 %1 还没有任何 ACK，连 leader 自己的也没有。</translation>
+    </message>
+    <message>
+        <source>Write %1 is stuck: its ACKs are not a quorum.</source>
+        <translation>事务 %1 卡住了：它的 ACK 还不够。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect yet: a new session is a write, and its ACKs are not a quorum.</source>
+        <translation>%1 还无法连接：新建会话是一个事务，而它的 ACK 还不够。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: no voter is working, and a quorum needs %2.</source>
+        <translation>选不出 leader：没有可用的投票者，过半需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>%4 (no group has a majority by weight; a quorum needs that in %2 of the %3 groups).</source>
+        <translation>%4（没有一组的权重过半；%3 组中需要有 %2 组）。</translation>
+    </message>
+    <message>
+        <source>%4 (a majority by weight in group %1; a quorum needs that in %2 of the %3 groups).</source>
+        <translation>%4（权重过半的是第 %1 组；%3 组中需要有 %2 组）。</translation>
     </message>
 </context>
 <context>
@@ -37185,12 +37421,6 @@ wait leader、status、clients、quit。详见 docs/real-clients.md。</translat
         <translation>同时把结果写成 JUnit XML</translation>
     </message>
     <message>
-        <source>Exit code: 0 if COMMAND always passes, 1 if a fault makes it fail or hang,
-2 if it fails without any fault. See docs/testing-programs.md for more.</source>
-        <translation>退出码：COMMAND 每次都通过时为 0，某个故障使它失败或卡住时为 1，
-没有故障也失败时为 2。详见 docs/testing-programs.md。</translation>
-    </message>
-    <message>
         <source>Cannot open control port %1. Another program may be using it.</source>
         <translation>无法打开控制端口 %1。它可能已被其他程序占用。</translation>
     </message>
@@ -37632,14 +37862,6 @@ and judge it by its requests, znodes and watches</source>
         <translation>最后一段讲解之后，运行还在继续。请加一行 say，说明结局。</translation>
     </message>
     <message>
-        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
-the table is complete, 1 if it fails, 3 if the grading is incomplete.
-See docs/assignments.md for more.</source>
-        <translation>评分时，答案的代码以你的权限运行。退出码：通过或表格完整为 0，
-未通过为 1，未评完为 3。
-详见 docs/zh_CN/assignments.md。</translation>
-    </message>
-    <message>
         <source>Checked: whether the program exits in time, with code 0, no uncaught exception and no FAIL: line.</source>
         <translation>已检查：程序是否及时退出、退出码为 0、没有未捕获的异常，并且没有输出 FAIL: 行。</translation>
     </message>
@@ -37725,6 +37947,48 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>This build is not optimized, so it is slower than usual.</source>
         <translation>这个构建没有经过优化，所以比平常慢。</translation>
+    </message>
+    <message>
+        <source>--encoding takes a name such as %1, not &apos;%2&apos;.</source>
+        <translation>--encoding 需要 %1 这样的名称，而不是“%2”。</translation>
+    </message>
+    <message>
+        <source>Input is read as UTF-8, or by its byte order mark. For any other encoding, add
+--encoding NAME, such as gbk or windows-1252.</source>
+        <translation>输入按 UTF-8 读取，或者依据它的字节顺序标记。其他编码请加上
+--encoding NAME，例如 gbk 或 windows-1252。</translation>
+    </message>
+    <message>
+        <source>Grade a class without bubblewrap, and so with your own rights</source>
+        <translation>不使用 bubblewrap 给全班评分，即以你自己的权限运行</translation>
+    </message>
+    <message>
+        <source>With --csv, each submission runs in a sandbox, and otherwise with your rights.
+Exit code: 0 if it passes or the table is complete, 1 if it fails, 3 if the
+grading is incomplete. See docs/assignments.md for more.</source>
+        <translation>加上 --csv 时，每份提交在沙箱中运行，否则以你的权限运行。
+退出码：通过或成绩表完整为 0，未通过为 1，评分不完整为 3。
+详见 docs/assignments.md。</translation>
+    </message>
+    <message>
+        <source>Exit code: 0 if COMMAND always passes, 1 if a fault makes it fail or hang,
+2 if it fails without any fault, 3 if the budget left faults untried.
+See docs/testing-programs.md for more.</source>
+        <translation>退出码：COMMAND 总是通过为 0，某个故障使它失败或卡住为 1，
+没有故障也失败为 2，预算用完时还有故障没有尝试为 3。
+详见 docs/testing-programs.md。</translation>
+    </message>
+    <message>
+        <source>%1: this is not UTF-8 text, so save the file as UTF-8.</source>
+        <translation>%1：这不是 UTF-8 文本，请把文件保存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>%1: this is not %2 text, so save the file as UTF-8, or name another --encoding.</source>
+        <translation>%1：这不是 %2 文本，请把文件保存为 UTF-8，或者用 --encoding 指明另一种编码。</translation>
+    </message>
+    <message>
+        <source>%1: this is not UTF-8 text, so save the file as UTF-8, or name its encoding, as in --encoding %2.</source>
+        <translation>%1：这不是 UTF-8 文本，请把文件保存为 UTF-8，或者指明它的编码，例如 --encoding %2。</translation>
     </message>
 </context>
 <context>
@@ -37841,6 +38105,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>%1 (%2 more like this)</source>
         <translation>%1（类似的还有 %2 次）</translation>
+    </message>
+    <message>
+        <source>(Events left out before this one: %2) %1</source>
+        <translation>（此前省略了 %2 个事件）%1</translation>
     </message>
 </context>
 <context>
@@ -39111,10 +39379,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <source>empty</source>
         <translation>空</translation>
     </message>
-    <message>
-        <source>Nothing was pasted, because an ensemble can have at most %1 servers.</source>
-        <translation>没有粘贴任何内容，因为集群最多只能有 %1 台服务器。</translation>
-    </message>
 </context>
 <context>
     <name>zab::EventListModel</name>
@@ -39869,6 +40133,41 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     </message>
 </context>
 <context>
+    <name>zab::HeadedTable</name>
+    <message>
+        <source>Nothing was pasted, because the columns “%1” and “%2” seem to mean the same.</source>
+        <translation>没有粘贴任何内容，因为“%1”和“%2”两列的含义似乎相同。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because a row has more cells than the header.</source>
+        <translation>没有粘贴任何内容，因为有一行的单元格比表头多。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because the column “%1” is unknown: call it myid, epoch, zxid or applied.</source>
+        <translation>没有粘贴任何内容，因为不认识“%1”这一列：请把它命名为 myid、epoch、zxid 或 applied。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because the table has epochs, but no column called zxid.</source>
+        <translation>没有粘贴任何内容，因为表格中有 epoch，却没有名为 zxid 的列。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because each row needs its own myid, from 1 to %1.</source>
+        <translation>没有粘贴任何内容，因为每一行都需要自己的 myid，范围是 1 到 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because the zxid “%1” is not a write of the epoch “%2” in its row.</source>
+        <translation>没有粘贴任何内容，因为 zxid“%1”不是同一行中 epoch“%2”的事务。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because the columns need a header, such as myid, epoch and zxid.</source>
+        <translation>没有粘贴任何内容，因为这些列需要表头，例如 myid、epoch 和 zxid。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted, because an ensemble can have at most %1 servers.</source>
+        <translation>没有粘贴任何内容，因为集群最多只能有 %1 台服务器。</translation>
+    </message>
+</context>
+<context>
     <name>zab::HomePage</name>
     <message>
         <source>Search lessons and questions</source>
@@ -40109,6 +40408,10 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Some bytes of the logs could not be decoded, so a cause may be missed.</source>
+        <translation>日志中有些字节无法解码，所以可能漏掉某个原因。</translation>
     </message>
 </context>
 <context>
@@ -42681,6 +42984,10 @@ Challenges won: %3 of %4. Your progress is stored only on this device.</source>
     <message>
         <source>Skills · Each dot is a kind of problem. Solve all kinds in a row to master the skill.</source>
         <translation>技能 · 一个圆点代表一种题型。连续答对全部题型，就掌握了这项技能。</translation>
+    </message>
+    <message>
+        <source>Delete all your answers, mastered skills and won challenges? You cannot undo that.</source>
+        <translation>要删除你的全部答题记录、已掌握的技能和完成的挑战吗？此操作无法撤销。</translation>
     </message>
 </context>
 <context>
