@@ -64,7 +64,7 @@ constexpr Subcommand kSubcommands[] = {
 QString wholeHelp() {
     QString help = QCoreApplication::translate("zab", "zab runs ZabLab scenarios from the command line.") + "\n\n";
     for (const Subcommand& command : kSubcommands) help += command.help() + '\n';
-    help += "  zab --help, zab --version\n\n" + encodingHelp() + '\n';
+    help += "  zab COMMAND [OPTION]...\n" + encodingHelp() + "\n  zab --help, zab --version\n\n";
     help += QCoreApplication::translate("zab",
         "Exit code: 0 if every expectation holds, 1 if any fails, 2 for invalid input.\n"
         "The .lab language is described in docs/language.md.");

@@ -21,6 +21,8 @@ QString takeEncodingOption(QStringList& words) {
             continue;
         }
         encodingOfInput = words.value(at + 1);
+        if (encodingOfInput.isEmpty() || encodingOfInput.startsWith(u"--"))
+            return QCoreApplication::translate("zab", "Option %1 requires a value.").arg(words[at]);
         if (!files::isKnownEncoding(encodingOfInput))
             return QCoreApplication::translate("zab", "--encoding takes a name such as %1, not '%2'.")
                 .arg(files::offeredEncodings().join(QLatin1String(", ")), encodingOfInput.left(40));
@@ -36,10 +38,10 @@ QStringList encodingWords() {
 }
 
 QString encodingHelp() {
-    return paragraphHelp(
-        QT_TRANSLATE_NOOP("zab",
-                          "Input is read as UTF-8, or by its byte order mark. For any other encoding, add\n"
-                          "--encoding NAME, such as gbk or windows-1252."));
+    return optionHelp(kEncodingFlag, "NAME",
+                      QT_TRANSLATE_NOOP("zab",
+                                        "Read input in this encoding, such as gbk or windows-1252\n"
+                                        "(default: UTF-8, or what a byte order mark says)"));
 }
 
 }  // namespace zab

@@ -24,9 +24,10 @@ TextDecoder::TextDecoder(std::string_view head, const QString& encoding) {
 
 std::string_view TextDecoder::toUtf8(std::string_view bytes) {
     if (!m_decoder.isValid()) return bytes;
-    m_text = QString(m_decoder.decode(QByteArrayView(bytes.data(), std::ssize(bytes)))).toUtf8();
-    // These are the two substitutes for what could not be decoded.
-    if (m_decoder.hasError()) m_text.replace("\xef\xbf\xbd", "\xff").replace('\x1a', '\xff');
+    m_text = m_encoder.encode(QString(m_decoder.decode(QByteArrayView(bytes.data(), std::ssize(bytes)))));
+    // These are the two substitutes for what could not be decoded. With ICU, hasError() misses some of them.
+    m_text.replace("\xef\xbf\xbd", "\xff");
+    if (!bytes.contains('\x1a')) m_text.replace('\x1a', '\xff');
     return {m_text.constData(), static_cast<std::size_t>(m_text.size())};
 }
 

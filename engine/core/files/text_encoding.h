@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QStringDecoder>
+#include <QStringEncoder>
 #include <QStringList>
 
 #include <string>
@@ -28,6 +29,8 @@ public:
 
 private:
     QStringDecoder m_decoder;
+    /// It remembers the first half of a surrogate pair, with which a chunk may end.
+    QStringEncoder m_encoder{QStringConverter::Utf8};
     QByteArray m_text;
 };
 

@@ -13,7 +13,6 @@ void offerEncodings(Shell& shell, const QString& sentence, const std::function<v
     const auto ask = [&shell, open] {
         auto* dialog = new QInputDialog(&shell.window);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setWindowTitle(QStringLiteral("ZabLab"));
         dialog->setLabelText(QCoreApplication::translate("Shell", "Read the file in this encoding:"));
         dialog->setComboBoxItems(files::offeredEncodings());
         QObject::connect(dialog, &QInputDialog::textValueSelected, &shell, [&shell, open](const QString& encoding) {
