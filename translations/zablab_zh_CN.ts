@@ -8487,7 +8487,7 @@
     </message>
     <message>
         <source>It ignores a vote from an older round, and replies with its own vote. It joins a newer round.</source>
-        <translation>收到旧轮次的选票，服务器会忽略它，并回复自己的选票；收到轮次更大的选票，就跳到那一轮。</translation>
+        <translation>收到旧轮次的选票，服务器会忽略它，并把自己的选票发回去；收到轮次更大的选票，就跳到那一轮。</translation>
     </message>
 </context>
 <context>
@@ -8710,7 +8710,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 判定一个会话过期：这个会话是 %2 申请的，但 %2 一直不知道它已建立。</translation>
     </message>
     <message>
-        <source>%1 had not heard from %2 in time, so it proposed to expire the session, which takes a quorum.</source>
+        <source>%1 had not heard from %2 in time, so it proposed to expire the session, which required a quorum.</source>
         <translation>%1 没有及时收到 %2 的消息，于是提议让会话过期，这需要过半同意。</translation>
     </message>
 </context>
@@ -32390,7 +32390,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 won the election, but a quorum must first store its history.</source>
-        <translation>%1 赢得了选举，但必须先有过半服务器保存它的历史。</translation>
+        <translation>%1 赢得了选举，但必须先有过半服务器保存它的数据。</translation>
     </message>
     <message>
         <source>Write %2 was committed once %1 had acknowledged it.</source>
@@ -37953,12 +37953,6 @@ all，或用逗号分隔的名称，如 election,catching-up</translation>
         <translation>--encoding 需要 %1 这样的名称，而不是“%2”。</translation>
     </message>
     <message>
-        <source>Input is read as UTF-8, or by its byte order mark. For any other encoding, add
---encoding NAME, such as gbk or windows-1252.</source>
-        <translation>输入按 UTF-8 读取，或者依据它的字节顺序标记。其他编码请加上
---encoding NAME，例如 gbk 或 windows-1252。</translation>
-    </message>
-    <message>
         <source>Grade a class without bubblewrap, and so with your own rights</source>
         <translation>不使用 bubblewrap 给全班评分，即以你自己的权限运行</translation>
     </message>
@@ -37989,6 +37983,12 @@ See docs/testing-programs.md for more.</source>
     <message>
         <source>%1: this is not UTF-8 text, so save the file as UTF-8, or name its encoding, as in --encoding %2.</source>
         <translation>%1：这不是 UTF-8 文本，请把文件保存为 UTF-8，或者指明它的编码，例如 --encoding %2。</translation>
+    </message>
+    <message>
+        <source>Read input in this encoding, such as gbk or windows-1252
+(default: UTF-8, or what a byte order mark says)</source>
+        <translation>按此编码读取输入，例如 gbk 或 windows-1252
+（默认：UTF-8，或以字节顺序标记为准）</translation>
     </message>
 </context>
 <context>

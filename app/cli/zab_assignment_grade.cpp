@@ -173,7 +173,7 @@ private:
             QStringList lines = QString(failure.output).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
             lines.removeIf([](const QString& one) { return one.startsWith(QLatin1String("FAIL: ")); });
             for (const QString& one : lines.mid(std::max<qsizetype>(0, lines.size() - kMostLines)))
-                line("  | " + one.left(kMostColumns));
+                line("  | " + one.left(kMostColumns).replace(u'\t', QLatin1String("    ")));
         }
         if (!failure.record.isEmpty())
             line("  " + tr("Watch it: %1").arg(platform::commandLine({"zablab", failure.record})));

@@ -76,6 +76,9 @@ void tellOfWaitForExpiry(const Explainer& q, Clause& holds) {
 void tellOfHerd(const Explainer& q, Clause& holds) {
     if (holds.tail.empty() || holds.tail.front().id != BecauseNextInLine) return;
     const auto& path = std::get<std::string>(holds.values.back());
+    const RecipePart* part = q.client(clientOf(holds)).recipes().find(path);
+    // Readers that wake up together all get the lock, so they are no herd.
+    if (!part || part->role == RecipeRole::Read) return;
     const auto isOfLock = q.withText(path);
     const Event* acquired = q.last(K::RecipeAcquired, clientOf(holds), nullptr, isOfLock);
     const Event* own = acquired ? q.last(K::WatchFired, {}, acquired, withPeer(acquired->actor)) : nullptr;

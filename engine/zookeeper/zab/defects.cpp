@@ -147,7 +147,7 @@ void Replica::takenForNewLeader(Step& s, ServerId from) {
 // LearnerHandler.run before 3.5.5: the packets are queued, then NEWLEADER, and only then the tree is read that they belong to. The
 // two steps of the handler's thread are two snapshots' time here.
 void Replica::snapshotLate(Step& s, Learner& learner) {
-    learner.late = Learner::Late{};   // emplace() is not for clang 14, which judges the type inside its class
+    learner.late = Learner::Late{};
     s.out.snapshot(nameOfThread(learner.connection));
 }
 

@@ -311,6 +311,7 @@ QByteArray markdownOf(const Lecture& lecture) {
         if (!branch.note.empty())
             out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         EventId toldUntil = 0;
+        QStringList toldLast;
         for (Stop stop : chapter.stops) {
             out += takeStepsBefore(toldUntil, stop);
             if (stop.number == 0 && toldUntil > 0 && stop.still.trace.size() == toldUntil &&
@@ -319,10 +320,13 @@ QByteArray markdownOf(const Lecture& lecture) {
             if (!stop.after.empty()) toldUntil = stop.after.back().still.trace.size();
             if (stop.number > 0) {
                 out += markdownOfResult(stop);
+                toldLast = linesOf(stop.after) << closingSentenceOf(stop);
                 continue;
             }
             out += markdownOfMoments(stop);
-            const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
+            // Among a lesson's texts, a caption would pass for one of them.
+            const bool hasCaption = !branch.tells && stop.still.trace.size() > 0 &&
+                                    !std::exchange(toldLast, {}).contains(closingSentenceOf(stop));
             if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop);
         }
     }

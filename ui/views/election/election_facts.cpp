@@ -156,7 +156,16 @@ std::optional<VoteView> firstVoteOf(const ViewInput& in, ServerId server) {
     return first ? std::optional(voteOfEvent(*first)) : std::nullopt;
 }
 
+const Event* termOfResult(const ViewInput& in) {
+    if (in.cluster.subject.verdict == kNoEvent) return nullptr;
+    const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
+    const bool isNew = term && term->id >= in.cluster.experiment.lastActions;
+    return isNew && term->actor == ActorId(in.cluster.leader) ? term : nullptr;
+}
+
 const ServerView* featuredVoter(const ViewInput& in) {
+    // A result is about the election that was won, even while a server that is cut off keeps voting.
+    if (termOfResult(in)) return nullptr;
     const StepSubject& step = in.cluster.subject;
     const ServerView* actor = in.trace.has(step.event) ? in.server(in.trace.at(step.event).actor.server()) : nullptr;
     if (canVoteNow(actor) && (step.isOfElection || !actor->serving)) return actor;

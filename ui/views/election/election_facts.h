@@ -54,6 +54,8 @@ std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& ser
 /// Returns the vote with which the server began its latest election.
 std::optional<VoteView> firstVoteOf(const ViewInput& in, ServerId server);
 
+/// At a result, returns the event with which the last actions gave the ensemble its leader. Otherwise, returns nullptr.
+const Event* termOfResult(const ViewInput& in);
 /// The running voter whose election the step is about; nullptr if there is no election. Never an observer.
 const ServerView* featuredVoter(const ViewInput& in);
 /// Returns `voter` and the running voters whose votes can reach it, directly or through others.

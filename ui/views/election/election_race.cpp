@@ -114,10 +114,8 @@ ServerId largestTiedId(const std::vector<const Event*>& won) {
 /// By the time of a result, all servers have the winner's history, so only their votes show that it was newer.
 /// Returns false unless the last actions have led to an election that a newer history decided.
 bool enterWinByHistory(ElectionRace& race, const ViewInput& in) {
-    if (in.isPlain() || in.cluster.subject.verdict == kNoEvent) return false;
-    const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
-    if (!term || term->id < in.cluster.experiment.lastActions || term->actor != ActorId(in.cluster.leader))
-        return false;
+    const Event* term = termOfResult(in);
+    if (in.isPlain() || !term) return false;
     const Event* previous = in.trace.lastMoment(EventKind::LeaderEstablished, term->id);
     const EventId first = std::max(in.oldestEvent(), previous ? previous->id : 0);
     const std::vector<const Event*> won = comparisonsWon(in, *term, first);

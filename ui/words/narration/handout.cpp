@@ -148,17 +148,26 @@ QString Narrator::momentSentence(const KeyMoment& moment) const {
 
 std::vector<ToldLine> Narrator::lines(std::span<const KeyMoment> moments) const {
     std::vector<ToldLine> told;
+    std::vector<ToldLine> sinceCommand;
+    const auto fold = [&] {
+        std::ranges::move(withLoopsFolded(std::exchange(sinceCommand, {}), m_trace), std::back_inserter(told));
+    };
     QString last;
     int times = 0;
     for (const KeyMoment& moment : moments) {
         const QString text = momentSentence(moment);
-        const SimTime time = m_trace.find(moment.events.back())->time;
-        times = std::exchange(last, text) == text && told.back().time == time ? times + 1 : 1;
-        if (times > 1)
-            told.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {text, QString::number(times)});
-        else told.push_back({time, text});
+        const Event& event = *m_trace.find(moment.events.back());
+        times = std::exchange(last, text) == text && sinceCommand.back().time == event.time ? times + 1 : 1;
+        if (times > 1) {
+            sinceCommand.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {text, QString::number(times)});
+            continue;
+        }
+        // What the user repeats is no loop.
+        if (event.kind == EventKind::Command) fold();
+        sinceCommand.push_back({event.time, text});
     }
-    return withLoopsFolded(std::move(told), m_trace);
+    fold();
+    return told;
 }
 
 }  // namespace zab

@@ -64,7 +64,7 @@ QString HeadlineText::ofServer(const Event& e, const QString& path, const Naming
         case EventKind::ProposalMade: return tr("%1 proposed write %2.").arg(who, writtenZxid(e));
         case EventKind::Committed: return tr("%1 committed write %2.").arg(who, writtenZxid(e));
         case EventKind::SessionExpired:
-            return tr("%1 had not heard from %2 in time, so it proposed to expire the session, which takes a quorum.")
+            return tr("%1 had not heard from %2 in time, so it proposed to expire the session, which required a quorum.")
                 .arg(who, naming.session(fields::Session{e}.session()));
         case EventKind::SessionClosed:
             return tr("%1 applied the end of %2's session.").arg(who, naming.session(fields::Session{e}.session()));
