@@ -402,7 +402,7 @@ class Clocks(Logs):
         return re.sub(rb"(?m)^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", moved, log)
 
     def test_the_end_of_daylight_saving_time_changes_no_cause(self):
-        for since in "02:46:50", "02:47:05", "02:47:15":
+        for since in "02:46:58", "02:47:05", "02:47:15":
             said = self.summary({name: self.set_back(log, since, datetime.timedelta(hours=1)) for name, log in PAUSED.items()})
             self.assertIn(FROZEN, said, since)
             self.assertIn("went back by about 60 min", said, since)

@@ -30,7 +30,7 @@ class Scripts(Case):
         for mistake in b"strat all", b"run 2,5s":
             text = b"# @\nservers 3\n" + mistake + b" # @\n"
             self.assertEqual(self.zab(text.replace(b"@", COMMENTS[0]), 2), self.zab(text, 2))
-        self.assertIn("a.lab:3:7: this file is not UTF-8", self.zab(b'# \xff\nservers 3\nsay "#\xff"\n', 2))
+        self.assertIn("a.lab:3:7: this is not UTF-8 text", self.zab(b'# \xff\nservers 3\nsay "#\xff"\n', 2))
 
     def test_expectations_see_what_happened_between_them(self):
         never, twice = b"expect C1 no callback NodeDataChanged /a\n", b"expect C1 callback NodeDataChanged /a times 2\n"

@@ -70,7 +70,7 @@ class Grading(AssignmentCase):
             "Cy/Lock.java": "public class Lock { Lock(String a, String b) { System.exit(0); } }",
         }, {"Ada": "^failed: .*ran Python", "张三": r"^failed: .*ran 张三 \(Lock.java, line 2\)",
             "Bo": "^failed: Does not compile: Lock.java:2: error: cannot find symbol.*variable missing",
-            "Cy": "^failed: .*its process exits with code 0"})
+            "Cy": "^failed: .*its process exits with code 0"}, "--encoding", "gbk")
         self.assertEqual((rows["Bo"]["Runs passed"], rows["Bo"]["Runs"]), ("0", "1"))
 
     def test_a_student_sees_the_compilers_message(self):
@@ -82,7 +82,9 @@ class Grading(AssignmentCase):
 
     def test_the_starters_and_the_graders_code_are_java_8(self):
         shared = ROOT / "resources/assignments"
-        files = [*shared.glob("*.java"), *(self.started(name, "--java") / file for name, file in JAVA_FILES.items())]
+        # The provider is for SLF4J 2, which Debian does not have.
+        own = [file for file in shared.glob("*.java") if file.name != "ZabLoggerProvider.java"]
+        files = [*own, *(self.started(name, "--java") / file for name, file in JAVA_FILES.items())]
         subprocess.run(["javac", "-J-XX:TieredStopAtLevel=1", "--release", "8", "-nowarn", "-proc:none", "-cp",
                         zab_java_build.DEBIAN_JAR, "-d", self.folder(), *files], check=True)
 
@@ -123,7 +125,7 @@ class Tools(AssignmentCase):
         grade = ["grade", "--assignment", "lock"]
         none = {"PATH": str(folder), "JAVA_HOME": ""}
         self.expect(assignment(folder, *grade, "class/Ada.java", **none), 2, "needs a JDK.*apt install default-jdk")
-        self.expect(assignment(folder, *grade, "class", "--csv", "a.csv", **none), INCOMPLETE,
+        self.expect(assignment(folder, *grade, "class", "--csv", "a.csv", "--no-sandbox", **none), INCOMPLETE,
                     "Ada: not graded\n  Grading Java needs a JDK.*\n.*Bo: failed")
 
     def test_zookeepers_jars_are_found_or_asked_for(self):
@@ -166,7 +168,7 @@ class Submissions(AssignmentCase):
             "compiled/Lock.class": "", "text/answer.txt": saying(1), "nothing/report.pdf": "",
             "ann_11_501_Lock-1.java": saying(1), "ann_11_502_Util.java": "class Util { }",
         }), {"renamed": ["ZkLock.java", "ZkLockTest.java"], "notepad": ["Lock.java"], "with a script": ["Lock.java"],
-             "with a demo": ["answer.py"], "both": "several", "two": "several", "compiled": "misnamed",
+             "with a demo": ["lock.py"], "both": "several", "two": "several", "compiled": "misnamed",
              "text": "misnamed", "nothing": "missing", "ann_11_501_Lock-1": ["Lock.java", "Util.java"],
              "ann_11_502_Util": "helper"})
 

@@ -264,8 +264,9 @@ run(story)
         self.expect_table(INCOMPLETE, {"Ada": "^not graded", "Bo": "^failed"}, words=["--budget", "1ms"])
 
     def test_the_table_has_all_students_from_the_start(self):
-        self.write("class", {"Ada.py": "import shutil\nshutil.copy('a.csv', 'early.csv')", "Bo/notes.txt": ""})
-        self.grade("class", "--csv", "a.csv")
+        copies = f"import shutil\nshutil.copy({str(self.course / 'a.csv')!r}, {str(self.course / 'early.csv')!r})"
+        self.write("class", {"Ada.py": copies, "Bo/notes.txt": ""})
+        self.grade("class", "--csv", "a.csv", "--no-sandbox")
         self.assertEqual([row["Result"] for row in table_rows(self.course / "early.csv")], ["not graded"] * 2)
 
 

@@ -9,10 +9,12 @@ from zkdiff.runner import Runner
 
 SETTINGS = ("tickTime=200 initLimit=50 syncLimit=25 minSessionTimeout=400 maxSessionTimeout=10000 maxClientCnxns=0 4lw.commands.whitelist=* "
             "zookeeper.extendedTypesEnabled=true zookeeper.enforceQuota=true znode.container.checkIntervalMs=300 " + SUPER).split()
+# The transcripts are of 3.8.0. In these, later releases reply in another way, which tst_as_in checks.
+CHANGED_SINCE = ("acl-none-at-all", "acl-world", "multi-error-kinds")
 
 
 def difference(script):
-    with Serving(*SETTINGS) as ensemble:
+    with Serving(*SETTINGS, *(("--as-in", "3.8.0") if script.stem in CHANGED_SINCE else ())) as ensemble:
         got = Runner(ensemble.addresses).run(script.read_text(encoding="utf-8"))
     want = script.with_suffix(".golden").read_text(encoding="utf-8")
     if WINE:  # ZooKeeper, too, counts them only on Unix

@@ -34,7 +34,7 @@ class Placing(Sweeping):
 
     def test_a_long_program_is_sampled_by_seed_and_its_rare_request_comes_early(self):
         def tried(seed):
-            self.assertIn("with 496 faults left", self.sweep("long", "--faults", "lose-reply", "--budget", "5", "--seed", seed, "--junit", "r.xml", code=0))
+            self.assertIn("with 496 faults left", self.sweep("long", "--faults", "lose-reply", "--budget", "5", "--seed", seed, "--junit", "r.xml", code=3))
             suite = ElementTree.parse(self.home / "r.xml").getroot()
             self.assertEqual((suite.get("tests"), suite.get("skipped")), ("502", "496"))
             self.assertEqual((len({case.get("name") for case in suite}), len(suite.findall("*/skipped"))), (502, 496))
@@ -46,7 +46,7 @@ class Placing(Sweeping):
         self.assertNotEqual(tried("2"), first)
 
     def test_junit_counts_more_untried_faults_than_it_names(self):
-        self.sweep("long", "--budget", "1", "--junit", "r.xml", code=0)
+        self.sweep("long", "--budget", "1", "--junit", "r.xml", code=3)
         suite = ElementTree.parse(self.home / "r.xml").getroot()
         self.assertEqual((suite.get("skipped"), suite[-1].get("name")), ("2003", "other faults: 1003"))
 
@@ -57,7 +57,7 @@ class Placing(Sweeping):
                          ["/first", "/second", "/before-a-pause", "/third", "/last"])
 
     def test_kazoos_lock_in_two_processes_gets_no_false_alarm(self):
-        self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "4", code=0))
+        self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "4", code=0 if ALL else 3))
 
 
 class Curator(Sweeping):

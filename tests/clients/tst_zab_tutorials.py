@@ -97,7 +97,7 @@ class Preparing(Testing):
         prompt = "[zk: localhost:2181(CONNECTED) 0] "
         lines = "create /app", "ls /app", "create /app/old", "create /app/old/x", "deleteall /app/old", 'create -e /app/config "北京 1"'
         home = self.home("\ufeff" + "".join(f"{prompt}{line}\r\nCreated something\r\n" for line in lines))
-        self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=home)
+        self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=3, home=home)
 
     def test_a_setup_skips_server_commands(self):
         prompt, lines = "[zk: localhost:2181(CONNECTED) 0] ", ("create /app\n", 'create /app/config "北京 1"\n')
@@ -105,7 +105,7 @@ class Preparing(Testing):
         for text in (session + "".join(prompt + line for line in lines), "# zkServer.sh start\n" + "".join(lines),
                      "".join(lines) + 'create /note "JMX enabled"\n'):
             with self.subTest(text):
-                self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=self.home(text))
+                self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=3, home=self.home(text))
 
     def test_a_setup_may_have_any_encoding_and_line_end(self):
         home = self.home()
@@ -184,7 +184,7 @@ class Services(Testing):
         def check(name, fault, renewed):
             # A break right after a reply hits a real race in ChildrenWatch, which the manual describes.
             kinds = ("--faults", "lose-request,lose-reply,crash-leader") if name == "recipe_watchers" else ()
-            choice = ("--jobs", "8", "--budget", "24", *kinds) if ALL else ("--only", fault)
+            choice = ("--jobs", "8", "--budget", "1000", *kinds) if ALL else ("--only", fault)
             done = self.zab("test", *SERVICE, *choice, *tutorial(name), code=0)
             self.assertRegex(done.stdout, rf"(?s)Failed: 0. Hung: 0.\n.*Checked: whether the program keeps running.*set again: {renewed}\..*Not checked")
 
@@ -205,7 +205,7 @@ class Reports(Testing):
             ("misses_a_change", SETUP, "its watch on /config fires and is not set again, so it misses the next change."),
         ):
             with self.subTest(name):
-                done = self.zab("test", *setup, "--budget", "1", *tutorial(name), code=0)
+                done = self.zab("test", *setup, "--budget", "1", *tutorial(name), code=3)
                 self.assertIn("Warning without any fault: " + ending, sentences(done))
 
     def test_an_uncaught_exception_fails_a_program_that_exits_with_0(self):
@@ -215,7 +215,7 @@ class Reports(Testing):
                 self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
 
     def test_an_exception_in_a_callback_is_told(self):
-        done = self.zab("test", "--faults", "lose-request", "--budget", "1", *tutorial("callback_fails"), code=0)
+        done = self.zab("test", "--faults", "lose-request", "--budget", "1", *tutorial("callback_fails"), code=3)
         self.assertRegex(sentences(done)[0], r"^Warning without any fault: kazoo logs an exception in a callback \(ValueError")
         self.assertIn("kazoo logged one: ValueError", done.stdout)
         self.assertNotIn("no uncaught exception", done.stdout)
@@ -225,7 +225,7 @@ class Reports(Testing):
         self.assertEqual(len(sentences(done)), 2, done.stdout)
 
     def test_a_caught_exception_fails_nothing(self):
-        self.zab("test", "--budget", "1", *tutorial("thread_catches"), code=0)
+        self.zab("test", "--budget", "1", *tutorial("thread_catches"), code=3)
 
     def test_a_warning_has_a_replay_until_the_next_test(self):
         home = self.home()
@@ -234,12 +234,12 @@ class Reports(Testing):
         self.assertIn("Runs that passed with a warning: 1.", done.stdout)
         self.assertEqual(ElementTree.parse(home / "r.xml").find(".//system-out").text, sentences(done)[0])
         self.assertEqual(self.zab("run", "zab-test/warning-1.lab", code=0, home=home).stderr, "")
-        self.zab("test", *SETUP, "--budget", "1", *tutorial("recipe_lock"), code=0, home=home)
+        self.zab("test", *SETUP, "--budget", "1", *tutorial("recipe_lock"), code=3, home=home)
         self.assertEqual(os.listdir(home / "zab-test"), [])
 
     def test_kazoos_recipes_get_no_warning(self):
         def check(name):
-            self.assertEqual(sentences(self.zab("test", *SETUP, "--budget", "1000" if ALL else "2", *tutorial(name), code=0)), [])
+            self.assertEqual(sentences(self.zab("test", *SETUP, "--budget", "1000" if ALL else "2", *tutorial(name), code=0 if ALL else 3)), [])
 
         self.together(check, [("recipe_lock",), ("recipe_election",), ("recipe_barrier",)])
 
@@ -307,7 +307,7 @@ class Java(Testing):
         for recipes in "latch latch latch latch", "lock lock lock lock", "node cache nodeCache childrenCache":
             with self.subTest(recipes):
                 self.zab("test", *SERVICE, "--jobs", "4", "--budget", "40", "--", "java", "-cp", CLASS_PATH, "CuratorRecipes",
-                         *recipes.split(), code=0, home=home)
+                         *recipes.split(), code=3, home=home)
 
     def test_the_manuals_provider_is_found_out(self):
         page = (ROOT / "docs/testing-programs.md").read_text(encoding="utf-8")

@@ -194,6 +194,25 @@ private slots:
     }
 
     /// Every text with a number in it has its English singular: "1 session", never "1 sessions".
+    // The glossary owns this rule. Reworded from memory, it has twice become "TRUNC cannot cross epochs".
+    void theRuleForTruncHasTheGlossarysCondition() {
+        const QString condition = QStringLiteral("a later epoch");
+        QFile former(kFolder + "/former_texts.txt");
+        QVERIFY(former.open(QIODevice::ReadOnly));
+        const QString ofStoredFiles = QString::fromUtf8(former.readAll());
+        bool isInGlossary = false;
+        for (const Entry& entry : readEntries(kFolder + "/zablab_zh_CN.ts")) {
+            isInGlossary = isInGlossary || (entry.context == "Glossary" && entry.source.contains(condition));
+            if (!entry.source.contains("TRUNC") || ofStoredFiles.contains(entry.source)) continue;
+            for (const QString& sentence : entry.source.split(". ")) {
+                const bool isOfOneCase = sentence.contains(QRegularExpression("\\d"));
+                if (sentence.contains("TRUNC") && sentence.contains("epoch") && !isOfOneCase)
+                    QVERIFY2(sentence.contains(condition), qPrintable(entry.name()));
+            }
+        }
+        QVERIFY(isInGlossary);
+    }
+
     void englishPlurals() {
         QTranslator english;
         QVERIFY(english.load(":/i18n/zablab_en.qm"));

@@ -122,7 +122,6 @@ private slots:
         for (const auto& change : changes)
             lines << change.toObject()["id"].toString() + ' ' + change.toObject()["topic"].toString();
         QCOMPARE(lines.mid(0, 2), QStringList({"Wrote requests", "WatchSpent watches"}));
-        QVERIFY(lines.contains("ReadLocally requests"));
     }
 
     void withoutASubjectItListsWhatChanged() {

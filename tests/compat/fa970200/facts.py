@@ -168,7 +168,7 @@ def test() -> None:
         f" {provider} service", 1)
     [kept] = Path("service").glob("*.lab")
     same("the service's fault", faults(str(kept)), [("C201", "create", "/servers/p-", 7)])
-    zab(f"{prepared} --faults lose-request --budget 1 --junit s.xml --out sample {provider} once", may_warn=True)
+    zab(f"{prepared} --faults lose-request --budget 1 --junit s.xml --out sample {provider} once", 3)
     same("an untried fault in JUnit", count_in_junit("s.xml", "skipped"), 1)
     zab(f"test --setup {write('bad.txt', 'create /no/parent')} {provider} once", 2)
 

@@ -2,6 +2,7 @@
 // Whatever a lecturer does in whatever ships: its document opens as it was saved, and a copied moment is the same
 // picture elsewhere.
 #include "engine/core/base/prng.h"
+#include "engine/core/files/text_encoding.h"
 #include "engine/runs/document/document.h"
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "tests/sample.h"
@@ -186,7 +187,8 @@ private slots:
         const QString windows = QString::fromStdString(text).replace('\n', "\r\n");
         const QByteArray wide = QStringEncoder(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom).encode(windows);
         for (const QByteArray& bytes : {"\xEF\xBB\xBF" + windows.toUtf8(), wide, windows.trimmed().toUtf8()}) {
-            const Document read = std::get<Document>(parseDocument(bytes.toStdString(), "odd.lab"));
+            const Document read =
+                std::get<Document>(parseDocument(files::decodedText(bytes.toStdString(), {}), "odd.lab"));
             QVERIFY(!read.damage);
             QCOMPARE(seenIn(Replay().ask(OpenDocument{1, read})), seenIn(here.now()));
         }

@@ -221,7 +221,6 @@ private:
     void reopen(const QString& text) {
         const Document document = std::get<Document>(parseDocument(text.toStdString(), "saved.lab"));
         QVERIFY(!document.damage);
-        if (text.contains("  action ") || text.contains("  ready ")) QVERIFY(text.startsWith("version 4\n"));
         m_branches = std::make_unique<Branches>();
         m_branches->load(document);
         QVERIFY2(m_branches->playSaved(document, [] { return false; }).empty(), qPrintable(text));

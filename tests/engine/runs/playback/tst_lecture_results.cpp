@@ -88,7 +88,7 @@ private slots:
         add("3a", {"C2's watch notification has not arrived"});
         add("3b", {"C2 was notified only when it reconnected to S4"});
         add("4", {"C1 got NOTEMPTY"});
-        add("5", {"C1 still holds /election", "now watches C1's znode"});
+        add("5", {"C1 is still the elected client for /election", "now watches C1's znode"});
         add("6b", {"C1's write took only"});
         add("6c", {"crossed the slow link between S3 and S5"});
         add("7a", {"S4 took over from S5", "C1's session survived", "C3's session survived"});

@@ -384,7 +384,7 @@ private slots:
     void aByteOrderMarkIsNoText() { QCOMPARE(problemOf("\xef\xbb\xbfservers 3\nstart all"), std::string("no error")); }
     void bytesThatAreNoText() {
         QCOMPARE(problemOf("servers 3\n  \xff\n"), std::string("t.lab:2:3: this file is not UTF-8 text: save it as plain text with UTF-8 encoding"));
-        QCOMPARE(problemOf(std::string("servers 3\nstart\0 all", 20)), std::string("t.lab:2:6: control characters are not allowed here"));
+        QCOMPARE(problemOf(std::string("servers 3\nstart\0 all", 20)), std::string("t.lab:2:6: this file is not UTF-8 text: save it as plain text with UTF-8 encoding"));
         QCOMPARE(problemOf("servers 3\nsay \"\x01\""), std::string("t.lab:2:6: control characters are not allowed here"));
     }
 

@@ -133,7 +133,7 @@ private slots:
             {"get", "get [-s] [-w] path"},
             {"get a", "Path must start with / character"},
             {"removewatches /a", "KeeperErrorCode = No such watcher for /a"},
-            {"redo 2", "x"},
+            {"redo 2", "This repeats: get /a\nx"},
             {"redo 99", "Command index out of range"},
             {"[zk: h 1] cd /", "Command not found: cd"},
         };

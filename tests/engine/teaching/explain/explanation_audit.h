@@ -251,8 +251,8 @@ private:
         for (const ChangeLine& line : lines) {
             const bool isKnown = !isInPresentTense(line.clause) && std::ranges::count(m_confirmed, line.clause) > 0;
             if (line.rank == Rank::Hidden || isKnown) continue;
-            const std::optional<Fact> reason =
-                line.rank == Rank::Reason ? reasonAmong(lab, lines, line.clause) : std::nullopt;
+            const bool isReason = line.rank == Rank::Reason || PastCheck::isOfMissedVote(line.clause.id);
+            const std::optional<Fact> reason = isReason ? reasonAmong(lab, lines, line.clause) : std::nullopt;
             if (reason) check(lab, view, {Role::Reason, *reason}, "the result");
             else checkResult(lab, view, line.clause, INT64_MAX);
         }

@@ -2,6 +2,7 @@
 // Checks the sentences that tell what became of a write, a watch or a connection. None of them needs its event.
 #pragma once
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/world/disk_setup.h"
 #include "tests/engine/teaching/explain/group_check.h"
 #include "tests/engine/teaching/explain/run_facts.h"

@@ -21,6 +21,12 @@ public:
         return {};
     }
 
+    static bool isOfMissedVote(ClauseId id) {
+        constexpr std::array kIds{HadNewerLog,      VoteCameEarly,     VoteCameLate,
+                                  CutOffInElection, StoppedInElection, BusyInElection};
+        return std::ranges::contains(kIds, id);
+    }
+
 private:
     using enum ClauseId;
 
@@ -39,9 +45,7 @@ private:
     }
 
     std::optional<bool> ofElections() const {
-        constexpr std::array kIds{HadNewerLog,      VoteCameEarly,     VoteCameLate,
-                                  CutOffInElection, StoppedInElection, BusyInElection};
-        if (std::ranges::count(kIds, m_clause.id) == 0) return {};
+        if (!isOfMissedVote(m_clause.id)) return {};
         const Event& elected = cited(K::LeaderElected, actor(2));
         if (fields::Vote{elected}.candidate() != actor(2) || actor(1) == actor(2)) return false;
         const Lab past = labAt(elected);

@@ -168,7 +168,7 @@ private slots:
         add("C1 create /e ephemeral~crash S1; run 5s", "S5 is still the leader.");
         add("C3-C4 connect~C1 create /a~C1 create /b~crash S5; run 5s", "C3's session survived");
         add("C1 elect /e~crash S3 S4 S5; run 30s; start S3; run 4s",
-            "C1's library, Curator, gave up its session*The servers have not ended C1's old session*C1 holds /e now",
+            "C1's library, Curator, gave up its session*The servers have not ended C1's old session*C1 is the elected client for /e now",
             "C1's session survived");
         add("servers 3; start all~C1 connect~C1 create /a~crash all; wipe S1; wipe S2; wipe S3; C1 crash; "
             "start all; C1 connect; run 5s",
@@ -188,7 +188,7 @@ private slots:
             "S1 joined S3 and got the missing writes in a DIFF.", "S2 joined");
         add("crash S1~C2 create /a~crash S5 S4~start S1; run 9s", "S1 joined S3 and got the missing writes in a DIFF.");
         add("traffic on; run 8s; crash S5~crash S4; run 12s", "on this slowed network");
-        add("C1 lock /l read~C2 lock /l read~C1 release /l~", "C2 holds the lock on /l.");
+        add("C1 lock /l read~C2 lock /l read~C1 release /l~", "C2 holds the read lock on /l.");
         add("on create fail with NODEEXISTS; C1 create /a~", "C1's create request was rejected", "already existed");
     }
 
@@ -249,6 +249,18 @@ private slots:
         QVERIFY(run.play());
         const Trace& trace = run.own.trace();
         QTEST(QString::fromStdString(trace.text(trace.at(run.own.view().experiment.first).text)), "first");
+    }
+
+    void aStoryCountsWhatItLeavesOut() {
+        std::string script = "servers 3\nstart all\nrun until quiet\nC1-C2 connect\n";
+        for (int round = 0; round < 8; ++round)
+            for (const char* write : {"create", "delete"})
+                script += std::string("C2 exists /a watch\nrun until quiet\nC1 ") + write + " /a\nrun until quiet\n";
+        OwnPlayer run(scriptOf(script));
+        QVERIFY(run.play());
+        const std::vector<StoryLine> story = storyOf(run.own, subjectNamed("C2"));
+        QVERIFY(std::ranges::any_of(story, [](const StoryLine& line) { return line.leftOut > 0; }));
+        QCOMPARE(story.back().leftOut, 0);
     }
 
     void aStoryTellsOnlyThisExperiment() {

@@ -112,6 +112,17 @@ private slots:
         }
     }
 
+    void aMissFromAClockThatRanAheadTakesAwayNoSkill() {
+        onDay(400);
+        answer(Skill::Read, false);
+        const QByteArray ahead = StudyRecord::toFile();
+        StudyRecord::erase();
+        onDay(0);
+        master(Skill::Read);
+        QCOMPARE(StudyRecord::addFile(ahead), QString());
+        QVERIFY(levelOf(Skill::Read).isMastered());
+    }
+
     void twoComputersMergeInEitherOrder() {
         for (const std::uint64_t seed : tests::seedsToTry(5, 100)) {
             m_random = Prng(seed);

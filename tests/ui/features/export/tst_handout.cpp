@@ -2,6 +2,7 @@
 // Every result that a lecture stopped at is in its exports, under a title that names only the actions behind it.
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/document.h"
+#include "engine/teaching/explain/what_changed.h"
 #include "tests/app/cli/export_fixture.h"
 #include "tests/engine/simulator/verdicts/random_lecture.h"
 #include "tests/sample.h"
@@ -39,8 +40,8 @@ class TestHandout : public ExportFixture {
                 const bool isStop =
                     verdict && verdict->step == run.own.step() && (verdict->isResult || verdict->isStuck);
                 if (isStop)
-                    stops.push_back(
-                        {*verdict, std::exchange(actions, {}), clauseText(verdict->clauses.front(), trace.myIds())});
+                    stops.push_back({*verdict, std::exchange(actions, {}),
+                                     clauseText(resultOf(run.own).clauses.front(), trace.myIds())});
             }
         }
         return stops;
@@ -284,6 +285,26 @@ private slots:
             // A worksheet repeats its title in the footer, which is drawn in another way.
             QVERIFY2(contentOf(text).simplified().left(100).contains(words), contentOf(text).constData());
         }
+    }
+
+    void aSheetAndItsKeyNameTheVersion() {
+        if (QStandardPaths::findExecutable("pdftotext").isEmpty()) QSKIP("the package poppler-utils is not installed");
+        const QString pdf = m_folder.filePath("sheet.pdf"), text = m_folder.filePath("sheet.txt");
+        const QStringList call{"worksheet", "--problems", "election", "--out", pdf};
+        for (const QStringList& side : {call, call + QStringList("--key")}) {
+            QCOMPARE(callZab(side).code, 0);
+            QCOMPARE(QProcess::execute("pdftotext", {pdf, text}), 0);
+            QVERIFY2(contentOf(text).contains("ZabLab " ZAB_VERSION), contentOf(text).constData());
+        }
+    }
+
+    void theEndRepeatsNoResult() {
+        const QString text = exported(
+            fileWith(m_folder,
+                     "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\ncrash S2\nrun 1s\n"
+                     "C1 delete /a\nrun 1s\n"),
+            "markdown");
+        QVERIFY2(text.count("C1 deleted /a through S1") == 1, qPrintable(text));
     }
 
     void aCatchUpHasAPictureButNoNumber() {

@@ -245,7 +245,7 @@ private slots:
         QVERIFY2(caption().startsWith("C1 wrote “12”") && !caption().contains("“11”"), qPrintable(caption()));
         open("next-master");
         perform("power C2, power C1, play");
-        QVERIFY2(caption().contains(QRegularExpression("^C3 holds /master now, .*session expired")),
+        QVERIFY2(caption().contains(QRegularExpression("^C3 is the elected client for /master now, .*session expired")),
                  qPrintable(caption()));
     }
 

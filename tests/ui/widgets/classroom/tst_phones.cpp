@@ -437,7 +437,8 @@ private:
         SOON(m_counts == Counts({0, 1, 0}));
         phone.tap("#options button:nth-child(3)");
         SOON(m_counts == Counts({0, 0, 1}));
-        phone.valueOf("window.old = true; location.reload()");
+        // Without what belongs to this tab, the page is what a second tab would be.
+        phone.valueOf("window.old = true; sessionStorage.clear(); location.reload()");
         SOON(phone.valueOf("!window.old && document.querySelector('[aria-pressed=true] b').textContent") == "3");
         QCOMPARE(room().phones(), 1);
         QCOMPARE(phone.valueOf("document.cookie"), "");

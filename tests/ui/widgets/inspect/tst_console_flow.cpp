@@ -289,6 +289,20 @@ private slots:
             "[zk: localhost:2181(CONNECTED) 43] redo 41");
         expect("This repeats: create /n\nCreated /n");
     }
+    void terminalsEndWithTheirRun() {
+        enter(
+            "[zk: localhost:2181(CONNECTED) 0] create /old\n[zk: localhost:2181(CONNECTED) 1] ls /old\n"
+            "[zk: localhost:2181(CONNECTED) 0] connect 192.0.2.10:2181");
+        click("sandbox.newExperiment");
+        enter(
+            "[zk: localhost:2181(CONNECTED) 10] create /shop\n[zk: localhost:2181(CONNECTED) 11] ls /shop\n"
+            "[zk: localhost:2181(CONNECTED) 0] ls /\n[zk: localhost:2181(CONNECTED) 1] create -e /shop/second");
+        const auto typistOf = [this](const QString& command) {
+            return console().transcript().section("> " + command + '\n', 0, 0).section('\n', -1);
+        };
+        QCOMPARE(typistOf("create -e /shop/second"), typistOf("ls /"));
+        QCOMPARE_NE(typistOf("create -e /shop/second"), typistOf("create /shop"));
+    }
     void clearAndItsKeyEmptyTheConsole() {
         enter("ls /");
         enter("clear");

@@ -80,6 +80,15 @@ private slots:
         expectCaption("^The resource rejected C1's write, because token 1\\.\\d is older than 1\\.\\d\\.");
     }
 
+    void theResultOfAFailoverShowsTheElectionThatWasWon() {
+        drawPartition({serverCard(5)});
+        click("run.play");
+        expectCaption("S4");
+        for (const ShapeGroup& thing : stage().scene().things)
+            for (const Shape& shape : thing.shapes)
+                QVERIFY2(!shape.text.contains("reaches only"), qPrintable(shape.text));
+    }
+
     void aWriteInTheMinorityIsStuckThenLostThenDiscarded() {
         click("write");
         chooseFromMenu(serverCard(5), "Connect a client here");

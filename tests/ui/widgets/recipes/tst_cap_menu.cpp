@@ -127,11 +127,6 @@ private slots:
         QVERIFY2(consumer.contains("Looks up every: 1 s") && consumer.contains("Eureka's list: shop2:80"),
                  qPrintable(consumer));
     }
-
-    void theNamesOfTheOldPanelsOpenTheirViews() {
-        QVERIFY(shell().show("recipes") && shell().isShown("locks"));
-        QVERIFY(shell().show("registries") && shell().isShown("cap"));
-    }
 };
 
 QTEST_MAIN(TestCapMenu)

@@ -164,16 +164,16 @@ private slots:
         QVERIFY(epochOf(4) == 2 && epochOf(3) == 2 && epochOf(5) == 1 && race.decides == VoteComparison::Field::MyId);
     }
 
-    void onlyADocumentWithChoicesHasTheNewFormat() {
+    void aChosenTopicIsSavedUntilItIsTakenBack() {
         crashTheLeaderUnderALock();
-        QVERIFY(saved().startsWith("version 4\n"));
+        const QString unchosen = saved();
         click("topic.sessions");
         const QString chosen = caption();
-        QVERIFY(saved().startsWith("version 5\n"));
+        QCOMPARE_NE(saved(), unchosen);
         reopen(saved());
         QCOMPARE(caption(), chosen);
         click("topic.sessions");
-        QVERIFY(saved().startsWith("version 4\n"));
+        QCOMPARE(saved(), unchosen);
     }
 
     void aResultKeepsTheViewThatTheClassSaw() {

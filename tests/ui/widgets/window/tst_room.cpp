@@ -116,7 +116,7 @@ void TestRoom::itFitsASmallScreen() {
     for (const char* language : {"en", "zh_CN"}) {
         m_look.setLanguage(QLatin1String(language));
         for (const auto& [file, panel] : {std::pair(":/exhibits/rule-fsync-before-ack.lab", ""), std::pair(":/exhibits/rule-leader-needs-quorum.lab", "property"),
-                                          std::pair(":/lessons/16-lock-chain.lab", "recipe"), std::pair(":/scenarios/cap-partition.lab", "cap")}) {
+                                          std::pair(":/lessons/16-lock-chain.lab", "locks"), std::pair(":/scenarios/cap-partition.lab", "cap")}) {
             QVERIFY(openFile(QLatin1String(file), 3));
             if (!*panel) QVERIFY(stage().height() > screen.height() / 2 && stage().width() > screen.width() / 2);
             QVERIFY(!*panel || shell().show(panel));

@@ -12,9 +12,10 @@ class TestTopicWords : public QObject {
     static QString sourcesOfLines() {
         QFileInfoList files = QDir(ZAB_SOURCE_DIR "/engine/simulator/verdicts").entryInfoList({"*.cpp"});
         files << QFileInfo(ZAB_SOURCE_DIR "/engine/teaching/explain/what_changed.cpp");
+        const QStringList ofWording{"clauses.cpp", "quorum_terms.cpp"};
         QString text;
         for (const QFileInfo& one : files)
-            if (QFile file(one.filePath()); one.fileName() != "clauses.cpp" && file.open(QIODevice::ReadOnly))
+            if (QFile file(one.filePath()); !ofWording.contains(one.fileName()) && file.open(QIODevice::ReadOnly))
                 text += file.readAll();
         return text.remove(QRegularExpression(R"(//.*|\b(?!ClauseId)\w+(::\w+)+)"));
     }
