@@ -21865,6 +21865,22 @@ Screenshots: %1, saved in %2</source>
         <source>needs %1 of %2 groups</source>
         <translation>需要 %2 组中的 %1 组</translation>
     </message>
+    <message>
+        <source>%1: a quorum</source>
+        <translation>%1：已过半</translation>
+    </message>
+    <message>
+        <source>%1: no quorum</source>
+        <translation>%1：未过半</translation>
+    </message>
+    <message>
+        <source>%1 of %2: a quorum</source>
+        <translation>%2 台中的 %1 台：已过半</translation>
+    </message>
+    <message>
+        <source>%1 of %2: no quorum</source>
+        <translation>%2 台中的 %1 台：未过半</translation>
+    </message>
 </context>
 <context>
     <name>RealWords</name>
@@ -35539,6 +35555,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>asked</source>
         <translation>已申请</translation>
+    </message>
+    <message>
+        <source>%1 reaches no quorum (%2).</source>
+        <translation>%1 连得上的投票者不够（%2）。</translation>
     </message>
 </context>
 <context>

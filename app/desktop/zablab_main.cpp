@@ -78,7 +78,10 @@ int openWindow(const Options& options) {
     MainWindow window(look);
     QString problem;
     QObject::connect(&window.documents(), &Documents::failed, &window, [&problem](const QString& sentence) { problem = sentence; });
-    const bool opened = window.start(options.file, options.wantsHome());
+    // Only the window can offer other encodings, and after a double click there is no terminal to complain to.
+    bool offersEncodings = false;
+    QObject::connect(&window.documents(), &Documents::encodingWanted, &window, [&] { offersEncodings = !options.wantsPictures(); });
+    const bool opened = window.start(options.file, options.wantsHome()) || offersEncodings;
     if (!opened) return complain(problem.isEmpty() ? QCoreApplication::translate("Options", "There is no lesson to open.") : problem);
     if (options.wantsPictures()) StudyRecord::stopRecording();   // A progress file has been added by now.
     if (options.attach) window.part<Attachment>().attach(*options.attach);

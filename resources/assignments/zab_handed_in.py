@@ -146,8 +146,10 @@ class Entry:
                 raise Trouble("large", self.shown, str(_LARGEST_TAR // MEGABYTE))
             name = decoded(member.name.encode("utf-8", "surrogateescape"))
             # A link could lead to another student's file.
-            yield name + "/" * member.isdir(), (lambda: None) if member.issym() else functools.partial(
-                tar.extractfile, member)
+            if member.issym():
+                yield name, lambda: None
+            else:
+                yield name + "/" * member.isdir(), functools.partial(tar.extractfile, member)
 
 
 class File(NamedTuple):

@@ -142,6 +142,12 @@ def zab(line: str, exit_code: int = 0, stdin: str = "", cwd: str = ".", may_warn
     return done.stdout
 
 
+def sandbox_option() -> str:
+    """Some containers forbid what bubblewrap needs, and stored assignments must open there too."""
+    probe = ["bwrap", "--unshare-all", "--ro-bind", "/", "/", "--proc", "/proc", "true"]
+    return "" if shutil.which("bwrap") and not subprocess.run(probe, capture_output=True).returncode else "--no-sandbox"
+
+
 def zablab(line: str, exit_code: int = 0) -> str:
     done = run(f"zablab {line}")
     check(f"zablab {line}", done.returncode == exit_code, (done.returncode, done.stderr))

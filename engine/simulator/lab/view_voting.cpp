@@ -31,7 +31,8 @@ SideQuorum quorumSeenBy(const ClusterView& view, const ServerView& server, const
         if (std::ranges::none_of(view.links, cuts)) reached.push_back(id);
     }
     return {static_cast<int>(up.size()), static_cast<int>(voterListOf(server).size()),
-            std::ranges::count(up, server.id) > 0 && isQuorumFor(view, server, reached), isQuorumFor(view, server, up)};
+            std::ranges::count(up, server.id) > 0 && isQuorumFor(view, server, reached), isQuorumFor(view, server, up),
+            quorumTermsOf(view, server, up)};
 }
 
 }  // namespace

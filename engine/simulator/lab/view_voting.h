@@ -21,9 +21,10 @@ std::optional<QuorumTerms> quorumTermsOf(const ClusterView& view, const ServerVi
 int quorumOfVoters(int voters);
 
 struct SideQuorum {
-    int up = 0, voters = 0;  ///< voters that run on this side, and in the whole list
-    bool exists = false;     ///< a voter on this side has working links to a quorum
-    bool isEnough = false;   ///< the running voters would be a quorum if no link between them were cut
+    int up = 0, voters = 0;                 ///< voters that run on this side, and in the whole list
+    bool exists = false;                    ///< a voter on this side has working links to a quorum
+    bool isEnough = false;                  ///< the running voters would be a quorum if no link between them were cut
+    std::optional<QuorumTerms> terms = {};  ///< what the running voters amount to, if there are groups or weights
 };
 SideQuorum quorumOfSide(const ClusterView& view, const ServerIds& side);
 

@@ -15,8 +15,8 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from helpers import (Json, after_opening, check, edited, faults, follows_the_manual, has, is_chinese, labels, leaders,
-                     narration, of_kind, opens, opens_in, pick, picture, python_with_kazoo, read, same, state, svg,
-                     trace, unpack, write, zab, zablab)
+                     narration, of_kind, opens, opens_in, pick, picture, python_with_kazoo, read, same,
+                     sandbox_option, state, svg, trace, unpack, write, zab, zablab)
 
 
 @opens("document.lab", "share-code.txt")
@@ -106,7 +106,7 @@ def lock() -> None:
     shutil.copy("right-lock.py", "class/张三/lock.py")
     shutil.copy("started/lock.py", "class/=Ada L.py")
     for name, table in [("lock", "a.csv"), ("./copied-lock", "b.csv")]:
-        zab(f"assignment grade class --assignment {name} --csv {table} --budget 1 --lang en", 3)
+        zab(f"assignment grade class --assignment {name} --csv {table} --budget 1 --lang en {sandbox_option()}", 3)
         rows = list(csv.reader(read(table).splitlines(True)))[1:]
         same(table, sorted(row[:4] for row in rows),
              [["'=Ada L", "failed", "0", "1"], ["张三", "incomplete", "2", "2"]])

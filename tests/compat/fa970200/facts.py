@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 
 from helpers import (SITE, Json, after_opening, check, code, code_rows, draws, edited, explained, faults,
                      follows_the_manual, has, is_chinese, journal, labels, of_kind, opens, opens_at, opens_in, pick,
-                     picture, python_with_kazoo, read, same, svg, trace, write, zab, zablab)
+                     picture, python_with_kazoo, read, same, sandbox_option, svg, trace, write, zab, zablab)
 
 ACTIONS = ['C1 create /menu "pizza"', 'C1 set /menu "noodles"', "traffic on", "crash S5 drop-queued",
            "partition S1 C1 | S2 S3 S4"]
@@ -178,7 +178,7 @@ def counter() -> None:
     python_with_kazoo()
     only = "--only 'on set /counter lose reply'"
     zab(f"assignment grade {only}", 1, cwd="started")
-    zab(f"assignment grade class.zip --assignment ./counter --csv grades.csv {only}", 3)
+    zab(f"assignment grade class.zip --assignment ./counter --csv grades.csv {only} {sandbox_option()}", 3)
     table = sorted(list(csv.reader(read("grades.csv").splitlines(True)))[1:])
     same("the table", [(row[0].split("_")[0], row[1]) for row in table],
          [("Ada Lovelace", "incomplete"), ("Nothing", "no solution file"), ("Two Files", "not graded"),

@@ -93,6 +93,17 @@ private slots:
         QCOMPARE(newEpoch->cluster.servers.at(1).log.back().look, LogLook::Applied);
     }
 
+    void withGroupsNoPictureCountsServersForAQuorum() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 9\ngroup 1 S1 S2 S3\ngroup 2 S4 S5 S6\ngroup 3 S7 S8 S9\nstart all\nrun 2s\n"
+            "crash S2 S3 S5 S6\nrun 5s\n");
+        for (const ViewKind view : {ViewKind::Election, ViewKind::Overview}) {
+            const QString picture = textOf(sceneOf(view, moment));
+            QVERIFY2(picture.contains("1/3 groups") && !picture.contains(QRegularExpression("5 of 9|needs 4")),
+                     qPrintable(picture));
+        }
+    }
+
     void everyStepCanBeRead() {
         tests::Moments moments;
         for (const std::string& script :

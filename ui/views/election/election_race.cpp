@@ -5,6 +5,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -177,11 +178,15 @@ bool enterComparison(ElectionRace& race, const ViewInput& in) {
 }
 
 QString obstacleOfVoter(const ViewInput& in, const ServerView& voter, const ServerIds& group) {
-    if (const SideQuorum quorum = quorumOfSide(in.cluster, group); !quorum.isEnough && !voter.finalizing)
+    if (const SideQuorum quorum = quorumOfSide(in.cluster, group); !quorum.isEnough && !voter.finalizing) {
+        const QString name = serverWord(voter.id, in.cluster.myIds);
+        if (const std::optional<QuorumWords> words = quorumWordsOf(in.cluster, voter, group))
+            return ViewText::tr("%1 reaches no quorum (%2).").arg(name, words->count);
         return ViewText::tr("%1 reaches only %2 of %3 voters, which is no quorum.")
-            .arg(serverWord(voter.id, in.cluster.myIds))
+            .arg(name)
             .arg(quorum.up)
             .arg(quorum.voters);
+    }
     if (!voter.vote.leader || std::ranges::count(group, voter.vote.leader) > 0) return {};
     return ViewText::tr("The candidate, %1, is unreachable.").arg(serverWord(voter.vote.leader, in.cluster.myIds));
 }

@@ -4,6 +4,7 @@
 #include "engine/simulator/world/command.h"
 #include "ui/views/overview/overview_network.h"
 #include "ui/views/overview/overview_parts.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/standalone.h"
 
@@ -20,6 +21,7 @@ QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
         return in.options.powerButtons ? ViewText::tr("No server is running. Click a power button.") : QString();
     if (voterListsDiffer(in.cluster)) return ViewText::tr("The servers disagree on who the voters are.");
     const SideQuorum quorum = quorumOfSide(in.cluster, servers);
+    if (quorum.terms) return sideVerdictOf(quorum);
     const QString words = quorum.exists     ? ViewText::tr("%1 of %2 voters up: a quorum")
                           : quorum.isEnough ? ViewText::tr("%1 of %2 voters up, but cut links leave no quorum")
                                             : ViewText::tr("%1 of %2 voters up: no quorum");
@@ -43,10 +45,8 @@ QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) 
 QRectF drawSide(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
     const SideQuorum quorum = quorumOfSide(in.cluster, side.servers);
     const QColor wash = canvas.color(quorum.exists ? Ink::Leading : Ink::Looking);
-    const auto counted = [&quorum](const QString& words) { return words.arg(quorum.up).arg(quorum.voters); };
     const QString verdict = quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum");
-    const QString words =
-        counted(quorum.exists ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum"));
+    const QString words = sideVerdictOf(quorum);
     canvas.begin(keyOf("side", side.servers.front().value), {}, side.frame);
     canvas.describe(words);
     canvas.box(side.frame, {mixed(canvas.color(Ink::Surface), wash, 0.06), wash, canvas.color(Ink::Text)}, Edge::Thin,

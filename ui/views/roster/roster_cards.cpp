@@ -11,6 +11,7 @@
 #include "ui/views/roster/server_lines.h"
 #include "ui/views/roster/wires.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -63,20 +64,16 @@ void drawSidesSummary(Canvas& canvas, LetteredSides sides, const QRectF& room) {
     QRectF line = lineOf(room, 0, room.height() / static_cast<double>(lines));
     for (std::size_t i = 0; i < lines; ++i, line.translate(0, line.height())) {
         const SideQuorum& quorum = sides[i].quorum;
-        QString words = (quorum.exists ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum"))
-                            .arg(quorum.up)
-                            .arg(quorum.voters);
+        QString words = sideVerdictOf(quorum);
         if (i == 1 && sides.size() > 2 && !quorum.exists) words = ViewText::tr("the rest: no quorum");
         canvas.begin(keyOf("side", sides[i].servers.front().value), {}, line);
         canvas.describe(words);
         if (i == 0 || sides.size() == 2 || quorum.exists)
             drawSideLetter(canvas, sides[i], {line.left(), line.top() + 0.05, kSideTagWidth, 1.02});
-        canvas.text(line.adjusted(kSideTagWidth + 0.3, 0, 0, 0),
-                    {words,
-                     quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum"),
-                     QStringLiteral("%1/%2").arg(quorum.up).arg(quorum.voters),
-                     {}},
-                    {TextSize::Small, FontRole::Strong});
+        canvas.text(
+            line.adjusted(kSideTagWidth + 0.3, 0, 0, 0),
+            {words, quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum"), briefCountOf(quorum), {}},
+            {TextSize::Small, FontRole::Strong});
     }
 }
 
@@ -94,12 +91,15 @@ void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
         (hasOthers ? ViewText::tr("%1 of %2 voters up") : ViewText::tr("%1 of %2 up")).arg(up).arg(voters);
     const QString brief = QStringLiteral("%1/%2").arg(up).arg(voters);
     canvas.begin(keyOf("servers up"));
-    if (quorumOfSide(in.cluster, all).exists) {
+    const SideQuorum quorum = quorumOfSide(in.cluster, all);
+    if (quorum.exists) {
         canvas.text(line, {count, hasOthers ? ViewText::tr("%1 voters").arg(brief) : count, brief},
                     softType(canvas, TextSize::Body));
         return;
     }
-    canvas.text(line, {ViewText::tr("%1: no quorum").arg(count), ViewText::tr("no quorum"), brief},
+    canvas.text(line,
+                {ViewText::tr("%1: no quorum").arg(quorum.terms ? briefCountOf(quorum) : count),
+                 ViewText::tr("no quorum"), brief},
                 {TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
 }
 

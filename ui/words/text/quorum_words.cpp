@@ -27,6 +27,18 @@ std::optional<QuorumWords> quorumWordsOf(const ClusterView& view, const ServerVi
     return terms ? std::optional(QuorumText::of(*terms)) : std::nullopt;
 }
 
+QString sideVerdictOf(const SideQuorum& side) {
+    if (side.terms)
+        return (side.exists ? QuorumText::tr("%1: a quorum") : QuorumText::tr("%1: no quorum")).arg(briefCountOf(side));
+    return (side.exists ? QuorumText::tr("%1 of %2: a quorum") : QuorumText::tr("%1 of %2: no quorum"))
+        .arg(side.up)
+        .arg(side.voters);
+}
+
+QString briefCountOf(const SideQuorum& side) {
+    return side.terms ? QuorumText::of(*side.terms).brief : QStringLiteral("%1/%2").arg(side.up).arg(side.voters);
+}
+
 ServerIds supportersOf(const std::vector<HeardVote>& votes, ServerId candidate) {
     ServerIds supporters;
     for (const HeardVote& heard : votes)

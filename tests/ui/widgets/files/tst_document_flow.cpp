@@ -55,6 +55,23 @@ class TestDocumentFlow : public QuestionWindow {
     }
 
 private slots:
+    void aFileInAnotherEncodingOpensOnceThatIsChosen() {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("gbk.lab"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("title \"\xb1\xb1\xbe\xa9\"\nservers 3\n") > 0);
+        file.close();
+        QVERIFY(!m_window->documents().open(file.fileName()));
+        rest();
+        QVERIFY2(message("document").contains("line 1"), qPrintable(message("document")));
+        clickText("Choose an encoding…");
+        auto* choice = m_window->findChild<QInputDialog*>();
+        QVERIFY(choice);
+        choice->setTextValue("gbk");
+        choice->accept();
+        rest();
+        QVERIFY2(m_window->windowTitle().contains("北京"), qPrintable(m_window->windowTitle()));
+    }
+
     void init() { makeWindow(); }
     void cleanup() { dropWindow(); }
 
