@@ -82,6 +82,7 @@ QStringList Sandbox::arguments(const QStringList& writable) const {
     constexpr qint64 kTemporaryBytes = qint64{1} << 30;
     QStringList words{"--unshare-all", "--die-with-parent", "--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev"};
     words << "--size" << QString::number(kTemporaryBytes) << "--tmpfs" << "/tmp";
+    words << "--dir" << QDir::homePath();  // It is empty, but a solution may keep a log there.
     QStringList readable = m_readable, bound;
     readable.sort();
     for (const QString& path : readable) {

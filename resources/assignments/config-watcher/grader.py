@@ -36,6 +36,7 @@ class Story:
             self.grader.fail("no watch is set after a change. A watch fires only once, and polling is not allowed",
                              "修改之后没有设置监听。监听只触发一次，而作业不允许轮询")
 
+        self.grader.reject_polling(watcher)
         self.change_before_each_request()
         self.expect("a change that was made between two of its requests", "在它的两个请求之间发生的修改")
 

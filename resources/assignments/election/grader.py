@@ -22,6 +22,7 @@ class Story:
             self.join(client)
             leader = self.leader("at the start", "开始时")
 
+        self.grader.reject_polling(*(client for client in self.clients if client is not leader))
         follower = next(client for client in self.clients if client is not leader)
         self.has_follower_just_expired = True
         follower.expire()

@@ -75,6 +75,8 @@ WRONG = [
     Solution("lock", "not ephemeral", {"ephemeral=True, ": ""}, "a znode that is not ephemeral outlives"),
     Solution("lock", "polls", {WAIT: "if False:"},
              "C202 sends requests again and again instead of waiting for a watch"),
+    Solution("lock", "sets a watch, but polls", {"woken.wait()": "woken.wait(0.5)"},
+             "C202 sends requests again and again instead of waiting for a watch"),
     Solution("lock", "uses the recipe", {"self.zk.retry(self.wait_for_turn)": "self.zk.Lock(self.path).acquire()"},
              "ready-made recipes, but the task is to write your own"),
     Solution("lock", "does not retry", {"self.zk.retry(self.wait_for_turn)": "self.wait_for_turn()"},
