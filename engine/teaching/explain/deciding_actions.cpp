@@ -131,6 +131,7 @@ void dropIdleFaults(Answer& answer, FaultSet idle, const Faults& faults, const T
     std::vector<Fact> kept;
     for (Fact one : answer.facts) {
         const FaultSet dropped = faultsNamedBy(one, faults, trace) & idle;
+        const Clause whole = one.clause;
         bool isLeft = true;
         for (std::size_t i = 0; i < faults.size(); ++i) {
             if (!dropped[i]) continue;
@@ -138,6 +139,10 @@ void dropIdleFaults(Answer& answer, FaultSet idle, const Faults& faults, const T
             if (s) one.clause.values.front() = std::get<ServerSet>(one.clause.values.front()) - only(s);
             isLeft = s && any(std::get<ServerSet>(one.clause.values.front()));
         }
+        // A longer list is told as a number, which would pass for that of all such servers.
+        constexpr int kMostNamed = 4;
+        if (isLeft && dropped.any() && std::get<ServerSet>(one.clause.values.front()).count() > kMostNamed)
+            one.clause = whole;
         if (isLeft) kept.push_back(std::move(one));
     }
     if (!kept.empty()) answer.facts = std::move(kept);
