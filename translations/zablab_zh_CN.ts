@@ -11386,14 +11386,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 不再跟随 leader，异常是：“%4”。</translation>
     </message>
     <message>
-        <source>A clock was set back</source>
-        <translation>有时钟被调回</translation>
-    </message>
-    <message>
-        <source>The logs do not show exactly how far, so the order of events and this summary may be wrong.</source>
-        <translation>日志没有准确显示调回了多少，所以事件的顺序和这份摘要可能有误。</translation>
-    </message>
-    <message>
         <source>Line %2 of &apos;%1&apos; has bytes that could not be decoded, so a cause may be missed: save the log as UTF-8, or name its encoding, as in --encoding %3.</source>
         <translation>“%1”的第 %2 行有无法解码的字节，所以可能漏掉某个原因：请把日志保存为 UTF-8，或者指明它的编码，例如 --encoding %3。</translation>
     </message>
@@ -11420,6 +11412,18 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The lines are about %1.</source>
         <translation>这些行涉及 %1。</translation>
+    </message>
+    <message>
+        <source>A clock may have been set back</source>
+        <translation>时钟可能被回拨过</translation>
+    </message>
+    <message>
+        <source>The timestamps may not give the order of events, so the crashes and outages below may never have happened.</source>
+        <translation>时间戳未必反映事件的先后，所以下面的崩溃和中断可能从未发生。</translation>
+    </message>
+    <message>
+        <source>The timestamps of %1 differ from the others (%2).</source>
+        <translation>%1 的时间戳与其他服务器不一致（%2）。</translation>
     </message>
 </context>
 <context>

@@ -410,8 +410,23 @@ class Clocks(Logs):
 
     def test_another_change_of_the_clock_gets_a_warning(self):
         said = self.summary({name: self.set_back(log, "02:47:05", datetime.timedelta(minutes=5)) for name, log in PAUSED.items()})
-        self.assertRegex(said, "A clock was set back .* may be wrong.* Likely cause")
+        self.assertRegex(said, "A clock may have been set back .* Likely cause")
         self.assertNotIn("lost its data", said)
+
+    def test_a_step_to_before_the_first_line_gets_a_warning(self):
+        said = self.summary({**PAUSED, "zk2.log": self.set_back(PAUSED["zk2.log"], "02:47:05", datetime.timedelta(seconds=60))})
+        self.assertIn("A clock may have been set back", said)
+
+    def test_daylight_saving_time_in_a_merged_log_invents_no_loss(self):
+        records = sorted((one for log in PAUSED.values() for one in re.split(rb"(?m)^(?=\d{4}-)", log)), key=lambda one: one[:23])
+        merged = self.set_back(b"".join(records), "02:47:05", datetime.timedelta(hours=1))
+        said = self.summary({"all.log": merged})
+        self.assertIn(FROZEN, said)
+        self.assertNotRegex(said, "lost its data|were lost|time zone \\(")
+        sunday = re.split(rb"(?m)^(?=\d{4}-)", merged.replace(b"2026-12-18", b"2026-11-01"))
+        said = self.summary({"all.log": b"".join(sorted(sunday, key=lambda one: one[:23]))})
+        self.assertIn("A clock may have been set back", said)
+        self.assertNotRegex(said, "lost its data|were lost")
 
     def test_rotated_files_in_the_wrong_order_are_no_change_of_the_clock(self):
         lines = PAUSED["zk3.log"].splitlines(True)

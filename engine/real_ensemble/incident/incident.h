@@ -221,13 +221,15 @@ struct Incident {
     std::shared_ptr<const StoredHistory> stored;  ///< null without data directories
     LineCounts counts;
     LineRef firstNotUnderstood;
+    std::vector<LineRef> doubtsAboutTime;  ///< where a clock may have gone back by an unknown amount
     UnexplainedErrors unexplained;
     std::vector<std::string> files;
     ElectionWait longestElection;
 
     /// The order of different servers' lines is uncertain then, so it proves nothing.
     [[nodiscard]] bool hasClockJump() const {
-        return std::ranges::any_of(servers, [](const ServerHistory& one) { return !one.clockJumps.empty(); });
+        return !doubtsAboutTime.empty() ||
+               std::ranges::any_of(servers, [](const ServerHistory& one) { return !one.clockJumps.empty(); });
     }
     /// Null if there was always a leader.
     [[nodiscard]] const LeaderlessPeriod* worstOutage() const {

@@ -92,6 +92,7 @@ Incident reconstruct(LogFacts facts) {
     Incident incident;
     incident.counts = facts.counts;
     incident.firstNotUnderstood = facts.firstNotUnderstood;
+    incident.doubtsAboutTime = std::move(facts.doubtsAboutTime);
     incident.unexplained = std::move(facts.unexplained);
     incident.problems = std::move(facts.problems);
     incident.files = std::move(facts.files);

@@ -4,13 +4,14 @@
 #include "engine/real_ensemble/logs/log_piece.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 
 namespace zab::real {
 
 namespace {
 
-constexpr WallTime kJumpSlack = 1000, kMinuteOfJump = 60'000, kHourOfJump = 60 * kMinuteOfJump;
+constexpr WallTime kJumpSlack = 1000, kMinuteOfJump = 60'000;
 
 /// Returns 0 if no line names an epoch.
 Epoch newestEpochOf(const LogPiece& piece) {
@@ -25,11 +26,27 @@ bool beginsWithStart(const LogPiece& piece) {
     return !piece.facts.empty() && piece.facts.front().kind == FactKind::Started;
 }
 
-/// Daylight saving time ends at night, and a server may have been quiet for most of the repeated hour.
-bool fitsDaylightSaving(const LogPiece& below, WallTime back) {
-    const WallTime hour = below.firstStamp / kHourOfJump % 24;
-    const WallTime least = hour <= 3 ? 10 * kMinuteOfJump : 55 * kMinuteOfJump;
-    return !below.hasZone && back >= least && back <= kHourOfJump + kJumpSlack;
+bool endsDaylightSaving(const LogPiece& below, WallTime back) {
+    return !below.hasZone && fitsDaylightSaving(below.firstStamp, back);
+}
+
+bool areOfTwoServers(const LogPiece& a, const LogPiece& b) {
+    return a.id != b.id && a.id != kNoServer && b.id != kNoServer;
+}
+
+/// In a merged file, each server's lines are a log of their own.
+using LogKey = std::pair<std::size_t, MyId>;
+LogKey logOf(const LogPiece& piece) { return {piece.source, piece.isMerged ? piece.id : kNoServer}; }
+
+/// Europe, North America and Australia repeat an hour between 1 and 4 o'clock on one of these Sundays.
+bool mayBeRepeatedHour(WallTime stamp) {
+    using namespace std::chrono;
+    const sys_days day = floor<days>(sys_time<milliseconds>(milliseconds(stamp)));
+    const year of = year_month_day(day).year();
+    const WallTime hour = stamp / kRepeatedHour % 24;
+    return hour >= 1 && hour <= 3 &&
+           (day == sys_days(of / October / Sunday[last]) || day == sys_days(of / November / Sunday[1]) ||
+            day == sys_days(of / April / Sunday[1]));
 }
 
 /// `below` follows `above` in one file, and begins at an earlier time.
@@ -39,36 +56,33 @@ struct StepBack {
     WallTime jump = 0;          ///< by how much the clock went back, or 0 if it did not
 
     WallTime back() const { return from - to; }
-    bool mayBeOneLog() const {
-        const bool hasTwoServers = above->id != below->id && above->id != kNoServer && below->id != kNoServer;
-        return !hasTwoServers && !sharesAStamp(*above, *below);
-    }
+    bool mayBeOneLog() const { return !areOfTwoServers(*above, *below) && !sharesAStamp(*above, *below); }
 };
 
 bool showsJump(const StepBack& step) {
     const LogPiece &above = *step.above, &below = *step.below;
-    const bool isAboutAnHour = fitsDaylightSaving(below, step.back()) && step.back() >= 55 * kMinuteOfJump;
+    const bool isAboutAnHour = endsDaylightSaving(below, step.back()) && step.back() >= 55 * kMinuteOfJump;
     if (above.id != below.id || above.id == kNoServer) return isAboutAnHour && !beginsWithStart(below);
     const Epoch before = newestEpochOf(above), after = newestEpochOf(below);
     if (before > 0 && after > 0 && before != after) return after > before;
     if (below.lastStamp > above.firstStamp + kJumpSlack) return true;
     // Rotated files in the wrong order fit together with hardly a gap.
     const bool isApart = above.firstStamp - below.lastStamp > kMinuteOfJump;
-    const bool mayBeCorrection = step.back() <= kHourOfJump && beginsWithStart(above) && !beginsWithStart(below);
+    const bool mayBeCorrection = step.back() <= kRepeatedHour && beginsWithStart(above) && !beginsWithStart(below);
     return isApart && (isAboutAnHour || mayBeCorrection);
 }
 
 std::vector<StepBack> stepsBackIn(LogPieces& pieces) {
     constexpr std::size_t kMostSteps = 1000;
     std::vector<StepBack> steps;
-    std::map<std::size_t, LogPiece*> lastOfSource;
+    std::map<LogKey, LogPiece*> lastOfLog;
     for (LogPiece& piece : pieces) {
-        LogPiece* above = std::exchange(lastOfSource[piece.source], &piece);
+        LogPiece* above = std::exchange(lastOfLog[logOf(piece)], &piece);
         if (above == nullptr || piece.records == 0 || above->lastStamp - piece.firstStamp <= kJumpSlack) continue;
         StepBack step{above, &piece, above->lastStamp, piece.firstStamp};
         if (steps.size() == kMostSteps || !step.mayBeOneLog()) continue;
         if (showsJump(step))
-            step.jump = fitsDaylightSaving(piece, step.back()) ? std::max(step.back(), kHourOfJump) : step.back();
+            step.jump = endsDaylightSaving(piece, step.back()) ? std::max(step.back(), kRepeatedHour) : step.back();
         steps.push_back(step);
     }
     return steps;
@@ -82,7 +96,7 @@ void shareJumps(std::vector<StepBack>& steps) {
         for (const StepBack& other : shown) {
             const bool isAtSameTime = step.from <= other.to + other.jump + kMinuteOfJump &&
                                       other.from <= step.to + other.jump + kMinuteOfJump;
-            if (isAtSameTime && step.back() <= other.jump + kJumpSlack && step.below->source != other.below->source)
+            if (isAtSameTime && step.back() <= other.jump + kJumpSlack && logOf(*step.below) != logOf(*other.below))
                 step.jump = std::max({step.jump, other.jump, step.back()});
         }
     }
@@ -101,19 +115,46 @@ void moveForward(LogPiece& piece, WallTime ms) {
 
 }  // namespace
 
+// It ends at night, and a server may have been quiet for most of the repeated hour.
+bool fitsDaylightSaving(WallTime to, WallTime back) {
+    const WallTime least = to / kRepeatedHour % 24 <= 3 ? 10 * kMinuteOfJump : 55 * kMinuteOfJump;
+    return back >= least && back <= kRepeatedHour + kJumpSlack;
+}
+
 void undoClockJumps(LogPieces& pieces) {
     std::vector<StepBack> steps = stepsBackIn(pieces);
     shareJumps(steps);
     auto step = steps.begin();
-    std::map<std::size_t, const LogPiece*> lastOfSource;
+    std::map<LogKey, const LogPiece*> lastOfLog;
     for (LogPiece& piece : pieces) {
-        const LogPiece* above = std::exchange(lastOfSource[piece.source], &piece);
+        const LogPiece* above = std::exchange(lastOfLog[logOf(piece)], &piece);
         const WallTime jump = step != steps.end() && step->below == &piece ? (step++)->jump : 0;
-        if (above == nullptr) continue;
+        if (above == nullptr || (jump == 0 && areOfTwoServers(*above, piece))) continue;
         const bool isLater = piece.firstStamp + kJumpSlack >= above->lastStamp - above->movedBy;
         if (jump > 0) piece.jump = {jump, {Certainty::Inferred, {above->lastLine(), piece.firstLine}}};
         if (jump > 0 || isLater) moveForward(piece, above->movedBy + jump);
     }
+}
+
+std::vector<LineRef> doubtsAboutTime(const LogPieces& pieces) {
+    std::map<LogKey, const LogPiece*> lastOfLog;
+    for (const LogPiece& below : pieces) {
+        const LogPiece* above = std::exchange(lastOfLog[{below.source, below.id}], &below);
+        if (below.jump && below.jump->ms != kRepeatedHour) return below.jump->evidence.lines;
+        if (above == nullptr || below.id == kNoServer || below.records == 0) continue;
+        if (above->lastStamp - below.firstStamp <= kJumpSlack || sharesAStamp(*above, below)) continue;
+        // A file that a rotation has begun continues the one below it.
+        const bool isRotated = !beginsWithStart(*above) && below.lastStamp <= above->firstStamp + kJumpSlack;
+        if (!isRotated) return {above->lastLine(), below.firstLine};
+    }
+    // Sorting by time has mixed the two hours, and has left no step back.
+    if (std::ranges::any_of(pieces, [](const LogPiece& piece) { return piece.jump.has_value(); })) return {};
+    for (const LogPiece& piece : pieces) {
+        if (!piece.isMerged || piece.hasZone) continue;
+        const auto fact = std::ranges::find_if(piece.facts, mayBeRepeatedHour, &LogFact::stamp);
+        if (fact != piece.facts.end()) return {fact->line};
+    }
+    return {};
 }
 
 void moveFilesBehindClockJumps(LogPieces& pieces) {

@@ -92,6 +92,7 @@ LogFacts LogCollector::finish() {
     std::erase_if(m_pieces, [](const LogPiece& piece) { return piece.isGivenUp; });
     for (LogPiece& piece : m_pieces) piece.facts = piece.drafts.finish(piece.file);
     undoClockJumps(m_pieces);
+    m_facts.doubtsAboutTime = doubtsAboutTime(m_pieces);
     identifyLogPieces(m_pieces);
     moveFilesBehindClockJumps(m_pieces);
     m_facts.problems = m_problems.finish(m_pieces, m_facts.counts.client > 0);
@@ -133,7 +134,9 @@ void LogCollector::addLine(std::string_view text, std::int64_t number, bool isCl
 
 void LogCollector::addParsed(const LogLine& line) {
     using Type = LogLine::Type;
-    if (line.type == Type::Record) {
+    if (line.type == Type::Record && sourceOf(line.origin).isInterleaved) {
+        addMergedRecord(sourceOf(line.origin), line);
+    } else if (line.type == Type::Record) {
         addRecord(sourceOf(line.origin), line);
     } else if (line.type == Type::Exception || line.type == Type::Frame) {
         // Some collectors put their prefix only before the first line of a record.
@@ -266,6 +269,19 @@ void LogCollector::addJsonTrace(Source& source, const LogLine& line) {
     }
 }
 
+/// In a merged log, daylight saving time ends at one line for all servers, even for those that are down.
+void LogCollector::addMergedRecord(Source& source, LogLine line) {
+    const LogPiece& before = source.current->piece();
+    if (!line.stamp.hasZone &&
+        fitsDaylightSaving(line.stamp.time, before.lastStamp - source.movedBy - line.stamp.time)) {
+        source.movedBy += kRepeatedHour;
+        const Evidence step{Certainty::Inferred, {before.lastLine(), quoteLogLine(m_file, m_lineNumber, line.text)}};
+        for (PieceWriter& writer : source.writers) writer.piece().jump = {kRepeatedHour, step};
+    }
+    line.stamp.time += source.movedBy;
+    addRecord(source, line);
+}
+
 void LogCollector::addRecord(Source& source, const LogLine& line) {
     using Writer = LogLine::Writer;
     const bool isFirst = !std::exchange(source.hasRecords, true);
@@ -340,6 +356,7 @@ void LogCollector::beginInterleaving(Source& source) {
             const LogLine line = parser.parse(piece.drafts.lineOf(draft));
             return line.id == kNoServer && !(matchLogMessage(line.message, match) && match.me != kNoServer);
         };
+        piece.isMerged = true;
         piece.isGivenUp = piece.id == kNoServer;
         m_fileCounts.unattributed +=
             piece.isGivenUp ? piece.records : static_cast<std::int64_t>(piece.drafts.dropIf(isGuessed));
@@ -367,6 +384,7 @@ PieceWriter* LogCollector::beginPiece(Source& source) {
     piece.file = m_file;
     piece.origin = quotableText(source.origin);
     piece.source = source.number;
+    piece.isMerged = source.isInterleaved;
     if (source.writers.size() >= kMostWriters) source.writers.pop_front();
     return &source.writers.emplace_back(piece, m_budget);
 }

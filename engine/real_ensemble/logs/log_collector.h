@@ -34,6 +34,7 @@ private:
         bool isAttributed = false;        ///< the last record went to `current`
         bool hasRecords = false, followsProse = false;
         int proseBreaks = 0, turns = 0;
+        WallTime movedBy = 0;  ///< This is added to the stamps of an interleaved log, whose clocks have gone back.
         OpenRecord record;
         std::int64_t foreignLines = 0;  ///< of that record, unless it is in a server's log
     };
@@ -41,6 +42,7 @@ private:
     Source& sourceOf(std::string_view origin);
     void closeSources();
     void addParsed(const LogLine& line);
+    void addMergedRecord(Source& source, LogLine line);
     void addRecord(Source& source, const LogLine& line);
     void addTraceLine(Source& source, const LogLine& line);
     void addJsonTrace(Source& source, const LogLine& line);

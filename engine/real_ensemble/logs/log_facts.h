@@ -147,6 +147,7 @@ struct LogFacts {
     std::vector<ServerLog> servers;  ///< by id
     LineCounts counts;
     LineRef firstNotUnderstood;
+    std::vector<LineRef> doubtsAboutTime;
     UnexplainedErrors unexplained;
     std::vector<FoundProblem> problems;
     std::vector<std::string> files;            ///< the logs that were read

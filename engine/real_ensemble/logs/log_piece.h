@@ -27,6 +27,7 @@ struct LogPiece {
     std::size_t source = 0;  ///< equal for pieces of the same file and origin with no divider between them
     std::string release;
     bool hasZone = true, isStandalone = false;
+    bool isMerged = false;   ///< other servers' lines stand between its own
     bool isGivenUp = false;  ///< its lines may be those of several servers
     WallTime firstStamp = 0, lastStamp = 0;
     WallTime movedBy = 0;           ///< This has been added to all its stamps, because a clock went back earlier.
@@ -56,8 +57,13 @@ bool saysTheSame(const LogFact& a, const LogFact& b);
 bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB);
 std::string_view addressWithoutPort(std::string_view address);
 
+constexpr WallTime kRepeatedHour = 3'600'000;
+/// Whether stamps that go back so far, to that time, look like the end of daylight saving time.
+bool fitsDaylightSaving(WallTime to, WallTime back);
 /// Finds where a clock went back within a file, and moves the pieces behind that place forward.
 void undoClockJumps(LogPieces& pieces);
+/// Returns the lines at which time may have gone back, beyond what undoClockJumps() has corrected.
+std::vector<LineRef> doubtsAboutTime(const LogPieces& pieces);
 /// Also moves the later files of each such server. The pieces must have their ids.
 void moveFilesBehindClockJumps(LogPieces& pieces);
 /// Gives an id to each piece that did not log one: that of its neighbors, of its name, or a stand-in.

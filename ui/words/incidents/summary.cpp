@@ -66,29 +66,21 @@ SummarySection warningSection(const Incident& incident) {
               {Certainty::Unknown, {incident.firstNotUnderstood}}}}};
 }
 
-/// The end of daylight saving time has a known size. Of any other jump, a log shows only a part.
-const ClockJump* jumpOfUnknownSize(const Incident& incident) {
-    constexpr std::int64_t kHourMs = 3'600'000;
-    for (const ServerHistory& server : incident.servers)
-        for (const ClockJump& jump : server.clockJumps)
-            if (jump.ms != kHourMs) return &jump;
-    return nullptr;
-}
-
-SummarySection clockWarningSection(const ClockJump& jump) {
-    return {QCoreApplication::translate("Incident", "A clock was set back"),
-            {{QCoreApplication::translate(
-                  "Incident",
-                  "The logs do not show exactly how far, so the order of events and this summary may be wrong."),
-              {Certainty::Unknown, jump.evidence.lines}}}};
+SummarySection clockWarningSection(const Incident& incident) {
+    return {
+        QCoreApplication::translate("Incident", "A clock may have been set back"),
+        {{QCoreApplication::translate(
+              "Incident",
+              "The timestamps may not give the order of events, so the crashes and outages below may never have happened."),
+          {Certainty::Unknown, incident.doubtsAboutTime}}}};
 }
 
 Summary finishedSummary(Summary summary, const Incident& incident) {
     summary.hasWarning = isMuchNotUnderstood(incident.counts);
     if (summary.hasWarning) summary.sections.insert(summary.sections.begin(), warningSection(incident));
-    else if (const ClockJump* jump = jumpOfUnknownSize(incident)) {
+    else if (!incident.doubtsAboutTime.empty()) {
         summary.hasWarning = true;
-        summary.sections.insert(summary.sections.begin(), clockWarningSection(*jump));
+        summary.sections.insert(summary.sections.begin(), clockWarningSection(incident));
     }
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)

@@ -92,8 +92,13 @@ void addClocks(const Incident& incident, std::vector<SummaryLine>& findings) {
             QString::asprintf("%c%d:%02d", clock.zoneMinutes < 0 ? '-' : '+', minutes / 60, minutes % 60);
         const QStringList values{serversText(incident, {server.id}), zone, spanText(std::abs(drift))};
         QStringList sentences;
+        // A server that was down while the clocks went back shows no jump of its own.
         if (minutes != 0)
-            sentences << filledText(QT_TRANSLATE_NOOP("Incident", "%1 logs in another time zone (%2)."), values);
+            sentences << filledText(
+                incident.hasClockJump()
+                    ? QT_TRANSLATE_NOOP("Incident", "The timestamps of %1 differ from the others (%2).")
+                    : QT_TRANSLATE_NOOP("Incident", "%1 logs in another time zone (%2)."),
+                values);
         if (std::abs(drift) >= kWorthTellingMs) {
             sentences << filledText(drift > 0 ? QT_TRANSLATE_NOOP("Incident", "The clock of %1 is about %3 ahead.")
                                               : QT_TRANSLATE_NOOP("Incident", "The clock of %1 is about %3 behind."),
