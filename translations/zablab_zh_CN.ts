@@ -1526,7 +1526,7 @@
     </message>
     <message>
         <source>Each server adopts the best vote of its round, and waits for a quorum in its ballot box.</source>
-        <translation>每台服务器改投本轮最好的选票，直到自己的票箱里有过半选票一致。</translation>
+        <translation>每台服务器收到本轮更优的选票就改投，直到自己的票箱里有过半选票一致。</translation>
     </message>
     <message>
         <source>The second hour: from ZAB to CAP</source>
@@ -1543,6 +1543,10 @@
     <message>
         <source>In a partition, ZooKeeper&apos;s minority stops replying (CP), while Eureka risks an old list (AP).</source>
         <translation>网络分区时，ZooKeeper 的少数派停止应答（CP），Eureka 则宁可给出旧列表（AP）。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 <context>
@@ -3290,7 +3294,7 @@
     </message>
     <message>
         <source>%1 has a larger id</source>
-        <translation>%1 的 id 更大</translation>
+        <translation>%1 的 myid 更大</translation>
     </message>
     <message>
         <source>%1&apos;s log ends at %2</source>
@@ -4974,11 +4978,11 @@
     </message>
     <message>
         <source>The network cuts %1 off from the rest. Can clients still write through %2?</source>
-        <translation>网络出现故障，%1 与其余服务器不通。此后客户端是否还能通过 %2 写入？</translation>
+        <translation>网络分成两组：%1 一组，其余一组。此后客户端是否还能通过 %2 写入？</translation>
     </message>
     <message>
         <source>We crash %1. The network cuts %2 off from the rest. Can clients still write through %3?</source>
-        <translation>%1 崩溃，随后网络出现故障，%2 与其余服务器不通。此后客户端是否还能通过 %3 写入？</translation>
+        <translation>%1 崩溃，随后网络分成两组：%2 一组，其余一组。此后客户端是否还能通过 %3 写入？</translation>
     </message>
     <message>
         <source>Writes continue. Counting itself, %1 reaches %2 of the %3 servers, and a quorum needs %4.</source>
@@ -5302,7 +5306,7 @@
     </message>
     <message>
         <source>%1 and %2 both had %3, and then the larger id wins: %2.</source>
-        <translation>%1 和 %2 当时都到 %3，这时 id 大的胜出，也就是 %2。</translation>
+        <translation>%1 和 %2 当时都到 %3，这时 myid 大的胜出，也就是 %2。</translation>
     </message>
     <message>
         <source>%1 stays off, and only a running server can be elected.</source>
@@ -5504,7 +5508,7 @@
     </message>
     <message>
         <source>Notifications: %1. A watch reports only the next change after it was set. Changes without a watch: %2.</source>
-        <translation>通知 %1 次。监听只报告设置之后的下一次修改。有 %2 次修改发生时没有监听。</translation>
+        <translation>监听只报告设置之后的下一次修改，所以共通知 %1 次；另外 %2 次修改时，没有有效的监听。</translation>
     </message>
     <message>
         <source>%1 (note that %2)</source>
@@ -6168,7 +6172,7 @@
     </message>
     <message>
         <source>See it in a run</source>
-        <translation>在运行中查看</translation>
+        <translation>看演示</translation>
     </message>
     <message>
         <source>Each lesson asks you to predict what a ZooKeeper ensemble will do, and then shows you step by step.</source>
@@ -6368,7 +6372,7 @@
     </message>
     <message>
         <source>%1 %2 (off)</source>
-        <translation>%1 %2（已关机）</translation>
+        <translation>%1 %2（已停机）</translation>
     </message>
     <message>
         <source>%1 %2 (leader)</source>
@@ -7218,8 +7222,8 @@
         <translation>ZooKeeper 会不会脑裂，同时出现两个 leader？</translation>
     </message>
     <message>
-        <source>For a short time, two servers may both think they are the leader. Only the one with a quorum can commit, so the committed history never splits.</source>
-        <translation>短时间内可能有两台服务器都以为自己是 leader。但只有得到过半支持的那台能提交，所以已提交的数据不会分裂。</translation>
+        <source>For a short time, two servers may both think they are the leader. Only the one with a quorum can commit, so the committed history never splits. The new leader has a higher epoch, and its followers refuse the old one.</source>
+        <translation>短时间内可能有两台服务器都以为自己是 leader。但只有得到过半支持的那台能提交，所以已提交的数据不会分裂。新 leader 的 epoch 更大，它的 follower 不再接受旧 leader。</translation>
     </message>
     <message>
         <source>“The majority rule allows only one leader.” It allows only one leader that can commit. The old one may still serve reads.</source>
@@ -7270,12 +7274,8 @@
         <translation>换了新 leader，zxid 会怎么变？</translation>
     </message>
     <message>
-        <source>The epoch increases and the counter starts over, so 1.5 is followed by 2.1.</source>
-        <translation>epoch 变大，计数器从头开始，所以 1.5 之后是 2.1。</translation>
-    </message>
-    <message>
-        <source>“The epoch goes up by one, and the counter resets to 0.” An epoch may be skipped, and no write ever has a counter of 0.</source>
-        <translation>“epoch 加一，计数器归零。”epoch 可能跳号，而且写入的计数器从 1 开始，不会是 0。</translation>
+        <source>The epoch increases and the counter starts over, so 1.5 is followed by 2.1. Examiners expect “the epoch goes up by one, and the counter resets to 0”. That is right, but a failed leader may use up an epoch, and the first write has the counter 1.</source>
+        <translation>epoch 变大，计数器从头开始，所以 1.5 之后是 2.1。面试时答“epoch 加一，计数器归零”即可。例外是：失败的 leader 也可能用掉一个 epoch；第一次写入的计数器是 1。</translation>
     </message>
     <message>
         <source>If two clients update the same znode at once, whose change wins?</source>
@@ -7467,7 +7467,7 @@
     </message>
     <message>
         <source>Both can think they do: a holder that was frozen for longer than its timeout doesn&apos;t know it has lost the lock. A resource that checks fencing tokens can reject the old holder&apos;s writes.</source>
-        <translation>两个客户端可能都以为自己持有锁：持有者冻结太久，会话已超时，却不知道自己已经失去了锁。让资源检查 fencing token，就能拦住旧持有者。</translation>
+        <translation>两个客户端可能都以为自己持有锁：持有者冻结太久，会话已超时，却不知道自己已经失去了锁。让资源检查防护令牌（fencing token），就能拦住旧持有者。</translation>
     </message>
     <message>
         <source>“No, never.” On the servers, there is only one holder. But two clients can both believe they hold the lock and act on it.</source>
@@ -7546,8 +7546,8 @@
         <translation>ZooKeeper 是 CP 还是 AP？</translation>
     </message>
     <message>
-        <source>CP: without a quorum, it stops serving clients. But only writes are strongly consistent. A read may be stale.</source>
-        <translation>CP：未过半时它拒绝服务。但只有写是强一致的，读到的可能是旧数据。</translation>
+        <source>CAP stands for consistency, availability, and partition tolerance. ZooKeeper is CP: without a quorum, it stops serving clients. But only writes are strongly consistent. A read may be stale.</source>
+        <translation>CAP 指一致性、可用性和分区容错性。ZooKeeper 是 CP：未过半时它拒绝服务。但只有写是强一致的，读到的可能是旧数据。</translation>
     </message>
     <message>
         <source>“CP, so everyone always reads the same data.” A read goes to just one server, which may be behind.</source>
@@ -7662,24 +7662,24 @@
         <translation>什么是 ZAB 协议，它是怎么工作的？</translation>
     </message>
     <message>
-        <source>ZAB (ZooKeeper Atomic Broadcast) keeps all servers in sync. During recovery, they elect a leader, agree on a new epoch, and adopt the leader&apos;s history. During broadcast, the leader proposes each write and commits it once a quorum has it.</source>
-        <translation>ZAB 是 ZooKeeper 的原子广播协议，用来让各服务器的数据保持一致。崩溃恢复时，先选出 leader，再确定新的 epoch，然后各台与 leader 同步数据。消息广播时，leader 为每次写入发出提议，过半确认后提交。</translation>
+        <source>ZAB (ZooKeeper Atomic Broadcast) keeps all servers in sync. During recovery, they elect a leader, agree on a new epoch, and adopt the leader&apos;s history. During broadcast, the leader proposes each write and commits it once a quorum has it. A committed write survives every crash, and a discarded one never returns.</source>
+        <translation>ZAB 是 ZooKeeper 的原子广播协议，用来让各服务器的数据保持一致。崩溃恢复时，先选出 leader，再确定新的 epoch，然后各台与 leader 同步数据。消息广播时，leader 为每次写入发出提议，过半确认后提交。已提交的写入不会因崩溃而丢失，已丢弃的写入不会再出现。</translation>
     </message>
     <message>
         <source>How does ZAB differ from Raft?</source>
         <translation>ZAB 和 Raft 有什么区别？</translation>
     </message>
     <message>
-        <source>Both use one leader, an ordered log, and majorities. A Raft server votes once per term; a ZooKeeper server switches to any better vote. A new ZAB leader first synchronizes a quorum; a Raft leader repairs logs while serving requests. This run shows only ZAB.</source>
-        <translation>两者都依靠单个 leader、有序日志和过半机制。Raft 每个任期只投一票，ZooKeeper 收到更好的选票就改票。ZAB 的新 leader 先与过半服务器同步再对外服务，Raft 的 leader 则边服务边修复日志。这里只演示 ZAB。</translation>
+        <source>Both use one leader, an ordered log, and majorities. A Raft server votes once per term; a ZooKeeper server switches to any better vote. A new ZAB leader first synchronizes a quorum; a Raft leader repairs logs while serving requests. Raft&apos;s term corresponds to ZAB&apos;s epoch.</source>
+        <translation>两者都依靠单个 leader、有序日志和过半机制。Raft 每个任期只投一票，ZooKeeper 收到更好的选票就改票。ZAB 的新 leader 先与过半服务器同步再对外服务，Raft 的 leader 则边服务边修复日志。Raft 的 term 相当于 ZAB 的 epoch。</translation>
     </message>
     <message>
         <source>How does ZAB differ from Paxos?</source>
         <translation>ZAB 和 Paxos 有什么区别？</translation>
     </message>
     <message>
-        <source>Paxos agrees on one value. Multi-Paxos does so for each log slot, and a new leader may keep a later proposal but lose an earlier one. ZAB keeps each leader&apos;s proposals in order, because each may depend on the one before. This run shows only ZAB.</source>
-        <translation>Paxos 用于对单个值达成共识。Multi-Paxos 对日志的每个位置各执行一次 Paxos，换 leader 后可能留下后面的提议而丢掉前面的。ZAB 保证每任 leader 的提议按顺序生效，因为后一个可能依赖前一个。这里只演示 ZAB。</translation>
+        <source>Paxos agrees on one value. Multi-Paxos does so for each log slot, and a new leader may keep a later proposal but lose an earlier one. ZAB keeps each leader&apos;s proposals in order, because each may depend on the one before.</source>
+        <translation>Paxos 用于对单个值达成共识。Multi-Paxos 对日志的每个位置各执行一次 Paxos，换 leader 后可能留下后面的提议而丢掉前面的。ZAB 保证每任 leader 的提议按顺序生效，因为后一个可能依赖前一个。</translation>
     </message>
     <message>
         <source>How does access control work?</source>
@@ -7742,32 +7742,32 @@
         <translation>什么是会话，它是怎么保持的？</translation>
     </message>
     <message>
-        <source>A session identifies a client across the whole ensemble, and it owns the client&apos;s ephemeral znodes. Requests and pings keep it alive. The leader expires it if the client is silent for the full timeout.</source>
-        <translation>会话是客户端在整个集群中的身份，客户端的临时节点都属于它。请求和心跳让会话保持有效。如果超时时间内一直没有消息，leader 就判定会话过期。</translation>
+        <source>A session identifies a client across the whole ensemble, and it owns the client&apos;s ephemeral znodes. Requests and pings keep it alive. The leader expires it if the client is silent for the full timeout. Its main states are CONNECTING, CONNECTED, and CLOSED, which is also where an expiry ends.</source>
+        <translation>会话是客户端在整个集群中的身份，客户端的临时节点都属于它。请求和心跳让会话保持有效。如果超时时间内一直没有消息，leader 就判定会话过期。会话的主要状态有 CONNECTING、CONNECTED 和 CLOSED，过期后也是 CLOSED。</translation>
     </message>
     <message>
         <source>How do watches work?</source>
         <translation>监听（Watcher）机制是怎么工作的？</translation>
     </message>
     <message>
-        <source>A client sets a watch with getData, exists, or getChildren, and its server remembers the watch. When the znode or its list of children changes, the server sends one notification, and the client calls its watcher.</source>
-        <translation>客户端通过 getData、exists 或 getChildren 注册监听，由它所连的服务器记录下来。节点或其子节点列表变化时，服务器发送一次通知，客户端随即回调 Watcher。</translation>
+        <source>A client sets a watch with getData, exists, or getChildren, and its server remembers the watch. When the znode or its list of children changes, the server sends one notification, and the client calls its watcher. The event types are NodeCreated, NodeDeleted, NodeDataChanged, and NodeChildrenChanged.</source>
+        <translation>客户端通过 getData、exists 或 getChildren 注册监听，由它所连的服务器记录下来。节点或其子节点列表变化时，服务器发送一次通知，客户端随即回调 Watcher。事件类型有 NodeCreated、NodeDeleted、NodeDataChanged 和 NodeChildrenChanged。</translation>
     </message>
     <message>
         <source>How do I build a distributed lock with ZooKeeper?</source>
         <translation>如何用 ZooKeeper 实现分布式锁？</translation>
     </message>
     <message>
-        <source>Each client creates an ephemeral sequential znode under one parent. The lowest sequence number holds the lock, and every other client watches the znode just before its own. Deleting the znode releases the lock. Curator&apos;s lock is also reentrant, which ZabLab does not simulate.</source>
-        <translation>每个客户端在同一个父节点下创建临时顺序节点。编号最小的持有锁，其余客户端各自监听排在自己前面的那个节点。删除自己的节点就释放了锁。Curator 的锁还是可重入的，ZabLab 不模拟这一点。</translation>
+        <source>Each client creates an ephemeral sequential znode under one parent. The lowest sequence number holds the lock, and every other client watches the znode just before its own. That avoids the herd effect. Deleting the znode releases the lock, and so does the end of the holder&apos;s session. Curator&apos;s lock is also reentrant.</source>
+        <translation>每个客户端在同一个父节点下创建临时顺序节点。编号最小的持有锁，其余客户端各自监听排在自己前面的那个节点，从而避免羊群效应。删除自己的节点就释放了锁；持有者的会话结束时，锁也会释放。此外，Curator 的锁支持重入。</translation>
     </message>
     <message>
         <source>How does a ZooKeeper lock differ from a Redis lock?</source>
         <translation>ZooKeeper 分布式锁和 Redis 分布式锁有什么区别？</translation>
     </message>
     <message>
-        <source>A ZooKeeper lock lasts as long as its session, survives a failover, and queues waiting clients. A basic Redis lock is faster, but it expires unless renewed and can be lost in a failover. Both need fencing in case a holder pauses. This run shows only ZooKeeper.</source>
-        <translation>ZooKeeper 的锁在会话期间一直有效，故障转移后不会丢，等待者按顺序排队。普通的 Redis 锁更快，但不续期就会过期，故障转移时还可能丢锁。两者都要靠 fencing token 拦住停顿后恢复的旧持有者。这里只演示 ZooKeeper。</translation>
+        <source>A ZooKeeper lock lasts as long as its session, survives a failover, and queues waiting clients. A basic Redis lock is faster, but it expires unless renewed and can be lost in a failover. Both need fencing in case a holder pauses.</source>
+        <translation>ZooKeeper 的锁在会话期间一直有效，故障转移后不会丢，等待者按顺序排队。普通的 Redis 锁更快，但不续期就会过期，故障转移时还可能丢锁。两者都要靠防护令牌（fencing token）拦住停顿后恢复的旧持有者。</translation>
     </message>
     <message>
         <source>What is an observer, and when should I use one?</source>
@@ -8488,6 +8488,10 @@
     <message>
         <source>It ignores a vote from an older round, and replies with its own vote. It joins a newer round.</source>
         <translation>收到旧轮次的选票，服务器会忽略它，并把自己的选票发回去；收到轮次更大的选票，就跳到那一轮。</translation>
+    </message>
+    <message>
+        <source>Examiners expect it, but it has an exception.</source>
+        <translation>面试官通常认这个答案，但它有例外。</translation>
     </message>
 </context>
 <context>
@@ -16886,7 +16890,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A paused client can lose its lock without knowing it, so the protected resource must check a fencing token.</source>
-        <translation>暂停的客户端可能在不知情时失去锁，所以受保护的资源必须检查 fencing token。</translation>
+        <translation>暂停的客户端可能在不知情时失去锁，所以受保护的资源必须检查防护令牌（fencing token）。</translation>
     </message>
     <message>
         <source>Slip past a watcher</source>
@@ -19134,7 +19138,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1 refuses C2, which has seen newer data. On S1, the price would go back to 10.</source>
-        <translation>C2 见过较新的数据，所以被 S1 拒绝了。在 S1 上，价格会退回 10。</translation>
+        <translation>C2 见过较新的数据，所以被 S1 拒绝了，否则它读到的价格会退回 10。</translation>
     </message>
     <message>
         <source>S2 accepts C3: newer data isn&apos;t going back in time. A server refuses only clients that are ahead of it.</source>
@@ -19322,11 +19326,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Consistency (C) means that every reply reflects the latest write. Eureka gave that up: its servers disagree.</source>
-        <translation>一致性（C）是指每个应答都反映最新的写入。Eureka 放弃了它：各服务器的列表不一样。</translation>
+        <translation>一致性（C）是指每个应答都反映最新的写入。Eureka 牺牲了一致性：各服务器的列表不一样。</translation>
     </message>
     <message>
         <source>Availability (A) means that every running server replies. ZooKeeper gave that up: S1 runs, but doesn&apos;t serve.</source>
-        <translation>可用性（A）是指每台运行中的服务器都会应答。ZooKeeper 放弃了它：S1 在运行，却不服务。</translation>
+        <translation>可用性（A）是指每台运行中的服务器都会应答。ZooKeeper 牺牲了可用性：S1 在运行，却不服务。</translation>
     </message>
     <message>
         <source>Networks do split, and coping with that is partition tolerance (P). CAP says: during a partition, choose C or A.</source>
@@ -19898,7 +19902,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 steps down and replays its whole log, even /tea and its attempt to expire C2 (1.4). No client sees that: S3 isn&apos;t serving.</source>
-        <translation>S3 退位并重放整个日志，包括创建 /tea，以及让 C2 会话过期的 1.4。客户端看不到这些：S3 已停止服务。</translation>
+        <translation>S3 退位后重放本地日志，未提交的 /tea 和让 C2 过期的 1.4 也进了它的数据树。但 S3 已停止服务，客户端看不到。</translation>
     </message>
     <message>
         <source>S2 had to drop 2.2 and get 3.1. Many books say TRUNC, but in today&apos;s ZooKeeper, TRUNC cannot cross epochs. So S2 got a SNAP.</source>
@@ -26988,6 +26992,14 @@ Screenshots: %1, saved in %2</source>
         <source>Choose an encoding…</source>
         <translation>选择编码…</translation>
     </message>
+    <message>
+        <source>Prepare for an interview</source>
+        <translation>面试复习</translation>
+    </message>
+    <message>
+        <source>Asks the core interview questions, and hides each answer until you ask</source>
+        <translation>逐题提问核心面试题，答案先隐藏起来</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -27600,7 +27612,7 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>OFF</source>
         <comment>a stopped server that is not a member</comment>
-        <translation>已关机</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>auth failed</source>
@@ -33175,7 +33187,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>more</source>
-        <translation>更多</translation>
+        <translation>条</translation>
     </message>
     <message>
         <source>snapshot up to %1</source>
@@ -34445,7 +34457,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 of %2 up</source>
-        <translation>%2 台中 %1 台在运行</translation>
+        <translation>%1/%2 台在运行</translation>
     </message>
     <message>
         <source>%1: no quorum</source>
@@ -35176,7 +35188,7 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>off</source>
         <comment>a server</comment>
-        <translation>已关机</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>server</source>
@@ -35563,6 +35575,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 reaches no quorum (%2).</source>
         <translation>%1 连得上的投票者不够（%2）。</translation>
+    </message>
+    <message>
+        <source>container</source>
+        <translation>容器</translation>
     </message>
 </context>
 <context>
@@ -38912,6 +38928,21 @@ See docs/testing-programs.md for more.</source>
     </message>
 </context>
 <context>
+    <name>zab::CourseLead</name>
+    <message>
+        <source>Back to the note</source>
+        <translation>回到笔记</translation>
+    </message>
+    <message>
+        <source>Back to the round</source>
+        <translation>回到本轮练习</translation>
+    </message>
+    <message>
+        <source>Back to the claims</source>
+        <translation>回到说法</translation>
+    </message>
+</context>
+<context>
     <name>zab::DetailsPanel</name>
     <message>
         <source>Details</source>
@@ -40026,7 +40057,7 @@ See docs/testing-programs.md for more.</source>
     </message>
     <message>
         <source>Back to the run</source>
-        <translation>返回运行</translation>
+        <translation>返回演示</translation>
     </message>
     <message>
         <source>Study guide</source>
@@ -40046,7 +40077,7 @@ See docs/testing-programs.md for more.</source>
     </message>
     <message>
         <source>See it in a run</source>
-        <translation>在运行中查看</translation>
+        <translation>看演示</translation>
     </message>
     <message>
         <source>Test yourself</source>
@@ -40062,7 +40093,7 @@ See docs/testing-programs.md for more.</source>
     </message>
     <message>
         <source>Run: %1</source>
-        <translation>运行：%1</translation>
+        <translation>对应演示：%1</translation>
     </message>
     <message>
         <source>often missed</source>
@@ -40120,16 +40151,60 @@ See docs/testing-programs.md for more.</source>
         <source>Interview questions</source>
         <translation>面试题</translation>
     </message>
+    <message>
+        <source>you knew it</source>
+        <translation>会</translation>
+    </message>
+    <message>
+        <source>you missed it</source>
+        <translation>不会</translation>
+    </message>
+    <message>
+        <source>Answer it aloud, as in an interview. Then compare.</source>
+        <translation>像面试时那样，先把答案说出来，再对照。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Claims that need correcting</source>
+        <translation>需要更正的说法</translation>
+    </message>
+    <message>
+        <source>Core interview questions</source>
+        <translation>核心面试题</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>I knew it</source>
+        <translation>我会</translation>
+    </message>
+    <message>
+        <source>I missed it</source>
+        <translation>我不会</translation>
+    </message>
+    <message>
+        <source>No entry mentions “%1”. These may be related:</source>
+        <translation>没有条目提到“%1”。下面这些可能相关：</translation>
+    </message>
+    <message>
+        <source>That was the last question. What you missed comes back in tomorrow&apos;s review.</source>
+        <translation>这是最后一题。不会的题会出现在明天的复习中。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>zab::GuideRun</name>
     <message>
         <source>Claim: %1</source>
         <translation>说法：%1</translation>
-    </message>
-    <message>
-        <source>Next claim</source>
-        <translation>下一条</translation>
     </message>
     <message>
         <source>Study guide</source>
@@ -40152,8 +40227,8 @@ See docs/testing-programs.md for more.</source>
         <translation>你的答案也算对。</translation>
     </message>
     <message>
-        <source>Not quite.</source>
-        <translation>没答对。</translation>
+        <source>You chose “%1”.</source>
+        <translation>你选了“%1”。</translation>
     </message>
 </context>
 <context>
@@ -40301,10 +40376,6 @@ See docs/testing-programs.md for more.</source>
         <source>Skills mastered: %1 of %2</source>
         <translation>已掌握的技能：%1 / %2</translation>
     </message>
-    <message>
-        <source>If you are new to ZooKeeper</source>
-        <translation>适合刚接触 ZooKeeper 的人</translation>
-    </message>
     <message numerus="yes">
         <source>%n skills</source>
         <translation>
@@ -40336,8 +40407,20 @@ See docs/testing-programs.md for more.</source>
         <translation>接下来：做个挑战</translation>
     </message>
     <message>
-        <source>Mastered %1</source>
-        <translation>已掌握 %1</translation>
+        <source>Mastered: %1 of %2</source>
+        <translation>已掌握 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Interview</source>
+        <translation>面试复习</translation>
+    </message>
+    <message>
+        <source>%1 claims about ZooKeeper, each checked in a run</source>
+        <translation>关于 ZooKeeper 的 %1 条说法，逐条演示验证</translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation>章节</translation>
     </message>
 </context>
 <context>
@@ -41065,13 +41148,6 @@ See docs/testing-programs.md for more.</source>
     </message>
 </context>
 <context>
-    <name>zab::NoteWalk</name>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2 条）</translation>
-    </message>
-</context>
-<context>
     <name>zab::OptionRow</name>
     <message>
         <source>Why?</source>
@@ -41515,10 +41591,6 @@ See docs/testing-programs.md for more.</source>
     <message>
         <source>Skip</source>
         <translation>跳过</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
     </message>
     <message>
         <source>Problems come once you have learned their rules. Your path goes on here.</source>
@@ -42550,6 +42622,14 @@ See docs/testing-programs.md for more.</source>
     <message>
         <source>Term</source>
         <translation>术语</translation>
+    </message>
+    <message>
+        <source>Half-right claim</source>
+        <translation>只对一半的说法</translation>
+    </message>
+    <message>
+        <source>Wrong claim</source>
+        <translation>错误的说法</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 #include "app/web/page_widgets.h"
 
 #include "engine/core/platform/browser.h"
+#include "ui/widgets/sandbox/ensemble_panel.h"
 #include "ui/widgets/shell/dialog_pages.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -72,8 +73,8 @@ private:
 
     /// The page keeps an entry in the browser's history for each time that Back has something to do here.
     void tellDepth() const {
-        const std::array layers{QApplication::activePopupWidget() != nullptr, !m_shell.mode.layout().hasPicture,
-                                !isOnHome()};
+        const std::array layers{QApplication::activePopupWidget() != nullptr,
+                                !m_shell.mode.layout().hasPicture || m_shell.isShown("ensemble"), !isOnHome()};
         platform::page::call("setDepth",
                              {static_cast<int>(openDialogsOf(m_main).size() + std::ranges::count(layers, true))});
     }
@@ -90,7 +91,8 @@ private:
         }
         if (isOnHome()) return false;
         const WindowLayout& layout = m_shell.mode.layout();
-        if (layout.hasPicture || !layout.hasRun) m_shell.actions.action("home").trigger();
+        if (m_shell.isShown("ensemble")) m_shell.part<EnsemblePanel>().cancel();
+        else if (layout.hasPicture || !layout.hasRun) m_shell.actions.action("home").trigger();
         else m_shell.hide(std::string(layout.sideDrawer.empty() ? layout.bottomDrawer : layout.sideDrawer));
         return true;
     }

@@ -53,7 +53,9 @@ void openFirstRun(Shell& shell, const QJsonObject& start) {
     if (!resumes) shell.documents.openReadyLesson();
     const bool linkOpens = hasLink(link) && !std::holds_alternative<QString>(readLink(link));
     if (resumes ? wasHome : !linkOpens) shell.actions.action("home").trigger();
-    if (linkOpens) shell.part<StudyMode>().setOnUnlessChosen();  // Links are mostly opened by students.
+    // Links are mostly opened by students, but one to the note is for a clicker.
+    if (linkOpens && !std::holds_alternative<NoteLink>(readLink(link)))
+        shell.part<StudyMode>().setOn(!StudyMode::wasTurnedOff());
     if (!resumes) openLink(shell, link);
 }
 

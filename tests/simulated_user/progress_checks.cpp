@@ -22,6 +22,8 @@ std::optional<std::size_t> stopOf(const BranchInfo& branch, const Plan& path) {
     return stop == stops.end() ? std::nullopt : std::optional<std::size_t>(stop - stops.begin());
 }
 
+bool isAnsweredToday(const GuideEntry& claim) { return StudyRecord::judgmentOf(claim) && !StudyRecord::isDue(claim); }
+
 }  // namespace
 
 void ProgressChecks::watchNewWindow() {
@@ -116,8 +118,8 @@ void ProgressChecks::checkAnswer() {
         return;
     }
     const auto result = *m_answer == right ? StudyRecord::Result::Right : StudyRecord::Result::Wrong;
-    const bool isRecorded = claim ? StudyRecord::judgmentOf(*claim) == static_cast<Truth>(*m_answer)
-                                  : (!isFirstOfDay && !isRetry) || StudyRecord::resultOf(text) == result;
+    const bool isRecorded =
+        claim ? isAnsweredToday(*claim) : (!isFirstOfDay && !isRetry) || StudyRecord::resultOf(text) == result;
     if (!isRecorded) reportFault("An answer is not recorded", text.c_str());
 }
 
@@ -139,10 +141,10 @@ void ProgressChecks::checkVerdict() const {
     const GuideEntry* claim = m_computer.shell().part<GuideRun>().shown();
     if (!claim || !claim->grade) return;
     const QString caption = m_computer.shell().part<CaptionBar>().caption();
-    const bool praises = caption.startsWith(GuideRun::tr("You got it."));
-    if (!praises && !caption.startsWith(GuideRun::tr("Not quite."))) return;
-    const std::optional<Truth> said = StudyRecord::judgmentOf(*claim);
-    if (!said || praises != (said == claim->grade->truth))
+    // A later answer of the same day is graded too, although the record keeps the first.
+    const bool grades = caption.startsWith(GuideRun::tr("You got it.")) ||
+                        caption.startsWith(GuideRun::tr("You chose “%1”.").section("%1", 0, 0));
+    if (grades && !StudyRecord::judgmentOf(*claim))
         reportFault("A verdict grades what the student has not said", caption);
 }
 

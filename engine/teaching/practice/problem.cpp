@@ -76,6 +76,7 @@ Problem problemOf(const ProblemName& name, const Wording& wording) {
         problem = writer.finish();
     }
     ZAB_CHECK(problem.has_value());
+    problem->caseIndex = caseOf(name);
     return std::move(*problem);
 }
 

@@ -63,6 +63,7 @@ struct Problem {
     ProblemName name;
     std::string text;  ///< This is the problem's .lab file.
     std::vector<Asked> questions;
+    int caseIndex = 0;  ///< This is caseOf() its name in the release that has drawn it.
 };
 
 Problem problemOf(const ProblemName& name, const Wording& wording);

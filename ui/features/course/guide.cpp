@@ -2,11 +2,13 @@
 #include "ui/features/course/guide.h"
 
 #include "ui/features/search/search_index.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 #include <QFile>
 
+#include <QRegularExpression>
 #include <array>
 
 namespace zab {
@@ -70,6 +72,18 @@ const GuideEntry* guideEntryNamed(const QString& id) {
     return found == guideEntries().end() ? nullptr : &*found;
 }
 
+const std::vector<const GuideEntry*>& coreQuestions() {
+    static const std::vector<const GuideEntry*> core = [] {
+        std::vector<const GuideEntry*> entries;
+        for (const char* id :
+             {"what-is-zookeeper", "znode-types", "roles", "session", "watches", "zab", "zxid", "write-path",
+              "election", "odd-number", "split-brain", "guarantees", "cap", "lock", "herd-effect"})
+            entries.push_back(guideEntryNamed(QLatin1String(id)));
+        return entries;
+    }();
+    return core;
+}
+
 QString truthWord(Truth truth) {
     if (truth == Truth::HalfRight) return QCoreApplication::translate("Guide", "Half right");
     return truth == Truth::Right ? QCoreApplication::translate("Guide", "Right")
@@ -80,6 +94,12 @@ QString truthSentence(Truth truth) {
     if (truth == Truth::HalfRight) return QCoreApplication::translate("Guide", "This claim is only half right.");
     return truth == Truth::Right ? QCoreApplication::translate("Guide", "This claim is right.")
                                  : QCoreApplication::translate("Guide", "This claim is wrong.");
+}
+
+QString judgmentText(const ClaimGrade& grade) {
+    if (!grade.isExpectedInExams) return truthSentence(grade.truth);
+    return paragraphText({truthSentence(grade.truth),
+                          QCoreApplication::translate("Guide", "Examiners expect it, but it has an exception.")});
 }
 
 QString gradingRule() {
@@ -121,6 +141,24 @@ std::vector<const GuideEntry*> findInGuide(const QString& typed) {
     return found;
 }
 
+// In an English sentence, only a capital letter tells a name from a word that the answers merely do not use.
+QString nameMissingFromGuide(const QString& typed) {
+    static const QRegularExpression word(QStringLiteral("[A-Za-z]{3,}")),
+        sentence(QStringLiteral("[A-Za-z] +[A-Za-z]"));
+    const auto isMentioned = [](const QString& name) {
+        return std::ranges::any_of(guideEntries(), [&name](const GuideEntry& entry) {
+            return std::ranges::any_of(
+                std::array{entry.question, entry.answer, entry.usual},
+                [&name](const char* text) { return QString::fromUtf8(text).contains(name, Qt::CaseInsensitive); });
+        });
+    };
+    for (const QRegularExpressionMatch& found : word.globalMatch(typed)) {
+        const bool isName = !typed.contains(sentence) || (found.capturedStart() > 0 && found.captured()[0].isUpper());
+        if (isName && !isMentioned(found.captured())) return found.captured();
+    }
+    return {};
+}
+
 std::optional<GuidePlace> guidePlaceIn(const Script& script, const GuideEntry& entry) {
     const QString id = TextIds::idOfScript(entry.path()) + u'/' + QLatin1String(entry.caption);
     GuidePlace place;
@@ -144,6 +182,10 @@ std::optional<GuidePlace> guidePlaceIn(const Script& script, const GuideEntry& e
         const bool hasSetup = place.start == place.question && place.start > 1 &&
                               before[static_cast<std::size_t>(place.start - 2)] == Say::Kind::Sentence;
         if (hasSetup) --place.start;
+        // A core question is a broad one, and a whole lesson answers it.
+        const bool isLesson = entry.scriptName().startsWith(u"lessons/");
+        const auto isThis = [&entry](const GuideEntry* core) { return qstrcmp(core->id, entry.id) == 0; };
+        if (isLesson && place.answer > 1 && std::ranges::any_of(coreQuestions(), isThis)) place.start = 1;
         return place;
     }
     return std::nullopt;

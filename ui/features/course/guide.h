@@ -44,7 +44,8 @@ struct ClaimGrade {
     const char* correction = "";  ///< The sentence to write instead of a claim that is not right.
     /// The claim as one line of the note has it, with its faulty words between "~~" and "~~".
     const char* marked = "";
-    bool lacksCondition = false;  ///< It is right only on the condition in its answer, which the note should get.
+    bool lacksCondition = false;     ///< It is right only on the condition in its answer, which the note should get.
+    bool isExpectedInExams = false;  ///< Textbooks teach it, and it is wrong only in an exception.
 
     bool accepts(Truth answer) const { return answer == truth || answer == alsoAccepted; }
 };
@@ -64,6 +65,7 @@ struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the
 
     std::optional<ClaimGrade> grade = {};  ///< Only a claim has one.
 
+    bool needsCorrecting() const { return grade && grade->truth != Truth::Right; }
     /// The name of its script among the resources. By default, a claim's is named after it: "claims/read-local".
     QString scriptName() const { return *run ? QLatin1String(run) : QStringLiteral("claims/") + QLatin1String(id); }
     QString path() const { return QStringLiteral(":/%1.lab").arg(scriptName()); }
@@ -79,6 +81,8 @@ std::span<const GuideEntry> guideEntries();
 std::vector<GuideTopic> sectionsOfNote();
 /// The claims of that section, or of the whole note, in its order.
 std::vector<const GuideEntry*> claimsOfNote(std::optional<GuideTopic> section);
+/// These are asked in most interviews. They are in the order in which a student should learn them.
+const std::vector<const GuideEntry*>& coreQuestions();
 /// nullptr for an unknown id.
 const GuideEntry* guideEntryNamed(const QString& id);
 
@@ -90,12 +94,17 @@ QString usualAnswerHeading(UsualAnswer verdict);
 /// "Half right", and "This claim is half right."
 QString truthWord(Truth truth);
 QString truthSentence(Truth truth);
+/// Returns truthSentence(), and what an examiner expects if that differs.
+QString judgmentText(const ClaimGrade& grade);
 /// What right, half right and wrong mean.
 QString gradingRule();
 
 /// The few entries that best answer a question typed in English, Chinese or both, the best first. With nothing typed,
 /// all entries in their order.
 std::vector<const GuideEntry*> findInGuide(const QString& typed);
+
+/// Returns a name in the typed text, such as "Dubbo", that no entry mentions. Otherwise, it returns an empty string.
+QString nameMissingFromGuide(const QString& typed);
 
 /// Positions of captions in a script, counted from 1.
 struct GuidePlace {

@@ -19,7 +19,7 @@ Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
         follow({});
     });
     connect(&client, &LabClient::startedOver, this, [this] {
-        // The document keeps the votes on a lesson in a branch, but those on a claim are only here.
+        // The document keeps the votes on a lesson in a branch, but a claim has no such branch.
         std::erase_if(m_tallies, [](const auto& each) { return !each.second.isOfClaim || each.second.total() == 0; });
     });
 }
@@ -31,7 +31,9 @@ void Poll::setClaim(const std::optional<Claim>& claim) {
 }
 
 const Problem::Asked* Poll::ofProblem() const {
-    return m_problem && question() ? findBy(m_problem->questions, question()->text, &Problem::Asked::text) : nullptr;
+    if (!m_problem || !question()) return nullptr;
+    const Problem::Asked* asked = findBy(m_problem->questions, question()->text, &Problem::Asked::text);
+    return asked && asked->rebuttals.size() == question()->choices.size() ? asked : nullptr;
 }
 
 void Poll::follow(const std::optional<Asking>& asking) {
@@ -45,10 +47,13 @@ void Poll::follow(const std::optional<Asking>& asking) {
     if (asking && m_tally->round == 0) {
         m_tally->round = ++m_rounds;
         m_tally->isOfClaim = isOfClaim();
+        StopVotes earlier = m_claim ? m_claim->earlier : StopVotes();
         const auto& kept = m_feed.progress().branch.votes;
-        if (const auto saved = kept.find(asking->question->askedStep); saved != kept.end())
-            std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()),
-                        m_tally->hands.begin());
+        if (const auto saved = kept.find(asking->question->askedStep); !m_claim && saved != kept.end())
+            earlier.counts = saved->second;
+        for (std::size_t i = 0; i < std::min(earlier.counts.size(), asking->question->choices.size()); ++i)
+            m_tally->hands.at(i) = std::max(0, earlier.counts[i]);
+        m_tally->revealed = earlier.isClosed;
     }
     if (asking && !isSameStage && asking->stage == Asking::Stage::Revealed) m_tally->revealed = true;
     emit changed();
@@ -58,9 +63,10 @@ int Poll::Tally::total() const {
     return std::accumulate(hands.begin(), hands.end(), 0) + std::accumulate(phones.begin(), phones.end(), 0);
 }
 
-bool Poll::hasVotes(const std::shared_ptr<const Question>& question) const {
-    const auto tally = m_tallies.find(question);
-    return tally != m_tallies.end() && tally->second.total() > 0;
+StopVotes Poll::allVotes() const {
+    StopVotes all{.isClosed = isRevealed()};
+    for (std::size_t i = 0; i < question()->choices.size(); ++i) all.counts.push_back(votes(i));
+    return all;
 }
 
 void Poll::setHands(std::size_t option, int count) {
@@ -84,9 +90,7 @@ void Poll::voteAgain() {
 }
 
 void Poll::noteVotes() {
-    std::vector<int> counts(question()->choices.size());
-    for (std::size_t i = 0; i < counts.size(); ++i) counts[i] = votes(i);
-    if (!m_claim) m_client.post(SetVotes{m_feed.progress().branch.id, question()->askedStep, std::move(counts)});
+    if (!m_claim) m_client.post(SetVotes{m_feed.progress().branch.id, question()->askedStep, allVotes().counts});
     emit changed();
 }
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/runtime/host/batch.h"
-#include "engine/teaching/practice/problem.h"
+#include "ui/features/course/course.h"
 
 #include <QObject>
 
@@ -23,10 +23,11 @@ public:
     static constexpr int kMostHands = 9999;
     static constexpr std::size_t kMostOptions = 6;
 
-    /// A claim of the study note is a question that its run does not ask. Its votes are not kept in the document.
+    /// A claim of the study note is a question that its run does not ask. Its votes are kept in the course.
     struct Claim {
         Asking asking;
         std::optional<std::size_t> alsoAccepted = {};
+        StopVotes earlier = {};
     };
 
     Poll(LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
@@ -60,7 +61,7 @@ public:
     /// Hands and phones.
     int votes(std::size_t option) const { return hands(option) + m_tally->phones.at(option); }
     int total() const { return m_tally->total(); }
-    bool hasVotes(const std::shared_ptr<const Question>& question) const;
+    StopVotes allVotes() const;
 
     /// Hands count only while takesVotes() is true. Phones count until the reveal, so that a late tap is not lost.
     void setHands(std::size_t option, int count);

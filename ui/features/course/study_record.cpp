@@ -181,6 +181,17 @@ void addAnswer(StudySettings& settings, const QString& id, GivenAnswer answer) {
     settings.store(studyKey(id, "history"), history.text());
 }
 
+StudyRecord::Result resultAt(const QString& key) {
+    const QVariant right = StudySettings().value(key);
+    if (!right.isValid()) return StudyRecord::Result::NotAsked;
+    return right.toBool() ? StudyRecord::Result::Right : StudyRecord::Result::Wrong;
+}
+
+/// Only the first answer of a day counts, unless the student has asked to try again.
+bool counts(const StudySettings& settings, const QString& id, bool isRetry) {
+    return isRetry || settings.value(studyKey(id, "day")) != StudyRecord::today().toString(Qt::ISODate);
+}
+
 std::vector<StudyRecord::Item> questionsWhere(bool (*isIt)(const std::string&)) {
     std::vector<StudyRecord::Item> items;
     for (const CourseLesson* lesson : storiesAndLessons())
@@ -197,7 +208,7 @@ void StudyRecord::setToday(QDate day) { dayOfTest = day; }
 
 void StudyRecord::note(const std::string& question, bool right, bool isRetry) {
     StudySettings settings;
-    if (!isRetry && settings.value(studyKeyOf(question, "day")) == today().toString(Qt::ISODate)) return;
+    if (!counts(settings, idsOfQuestion(question).constFirst(), isRetry)) return;
     for (const QString& id : idsOfQuestion(question)) {
         addAnswer(settings, id, {.isRight = right});
         settings.store(studyKey(id, "right"), right);
@@ -205,9 +216,7 @@ void StudyRecord::note(const std::string& question, bool right, bool isRetry) {
 }
 
 StudyRecord::Result StudyRecord::resultOf(const std::string& question) {
-    const QVariant right = StudySettings().value(studyKeyOf(question, "right"));
-    if (!right.isValid()) return Result::NotAsked;
-    return right.toBool() ? Result::Right : Result::Wrong;
+    return resultAt(studyKeyOf(question, "right"));
 }
 
 int StudyRecord::count(const CourseLesson& lesson, Result result) {
@@ -234,9 +243,13 @@ void StudyRecord::noteProblem(const Problem& problem, int question, bool right) 
         if (one.seed == seed && one.question == question) return;
         if (one.seed == seed && one.isRight) ++rightAnswers;
     }
-    const unsigned cases = !right || rightAnswers == problem.questions.size() ? 1U << caseOf(problem.name) : 0;
+    const unsigned cases = !right || rightAnswers == problem.questions.size() ? 1U << problem.caseIndex : 0;
     StudySettings settings;
     addAnswer(settings, idOfSkill(skill), {.isRight = right, .cases = cases, .seed = seed, .question = question});
+}
+
+bool StudyRecord::isAnswered(const ProblemName& name) {
+    return std::ranges::contains(historyOf(name.skill).all(), name.seed, &GivenAnswer::seed);
 }
 
 bool StudyRecord::isSolved(const ProblemName& name) {
@@ -293,12 +306,21 @@ int StudyRecord::challengesWon() {
         std::ranges::count_if(courseChallenges(), [](const CourseChallenge& c) { return fewestMoves(c) > 0; }));
 }
 
-void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess) {
+void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess, bool isRetry) {
     const char* word = std::ranges::find(kStoredTruths, guess, &StoredTruth::first)->second;
     const QString id = idOfClaim(claim, revisionOf(claim));
     StudySettings settings;
+    if (!counts(settings, id, isRetry)) return;
     settings.store(studyKey(id, "said"), QLatin1String(word));
     addAnswer(settings, id, {.isRight = claim.grade && claim.grade->accepts(guess)});
+}
+
+void StudyRecord::noteRecalled(const GuideEntry& question, bool hasKnownIt) {
+    const QString id = idOfClaim(question, revisionOf(question));
+    StudySettings settings;
+    if (!counts(settings, id, false)) return;
+    settings.store(studyKey(id, "right"), hasKnownIt);
+    addAnswer(settings, id, {.isRight = hasKnownIt});
 }
 
 // Version 1.3 stored no day with a claim.
@@ -318,8 +340,9 @@ std::optional<Truth> StudyRecord::earlierJudgmentOf(const GuideEntry& claim) {
 }
 
 StudyRecord::Result StudyRecord::resultOf(const GuideEntry& claim) {
+    if (!claim.grade) return resultAt(studyKey(idOfClaim(claim, revisionOf(claim)), "right"));
     const std::optional<Truth> said = judgmentOf(claim);
-    if (!said || !claim.grade) return Result::NotAsked;
+    if (!said) return Result::NotAsked;
     return claim.grade->accepts(*said) ? Result::Right : Result::Wrong;
 }
 

@@ -50,6 +50,7 @@ public:
     static std::vector<Item> due();
     /// Records the answer to the problem's question with that index, unless the question has one already.
     static void noteProblem(const Problem& problem, int question, bool right);
+    static bool isAnswered(const ProblemName& name);
     /// All of the problem's questions were answered right.
     static bool isSolved(const ProblemName& name);
     static AnswerHistory historyOf(Skill skill);
@@ -69,8 +70,10 @@ public:
     /// 0 if it has not been won.
     static int fewestMoves(const CourseChallenge& challenge);
     static int challengesWon();
-    /// What the student has said about a claim of the study guide. A retry replaces it.
-    static void noteJudged(const GuideEntry& claim, Truth guess);
+    /// What the student has said about a claim of the study guide. It counts by the same rule as note().
+    static void noteJudged(const GuideEntry& claim, Truth guess, bool isRetry = false);
+    /// Whether the student knew the answer to an interview question, as they say themselves.
+    static void noteRecalled(const GuideEntry& question, bool hasKnownIt);
     static std::optional<Truth> judgmentOf(const GuideEntry& claim);
     /// What the student said before the claim was changed. It stays stored, but no longer counts.
     static std::optional<Truth> earlierJudgmentOf(const GuideEntry& claim);

@@ -92,6 +92,7 @@ private:
         if (word == "details") view.details = true;
         if (word == "everything") view.showsEverything = true;
         if (word == "entry") view.entry = text();
+        if (word == "courses") view.courses = text();
         if (word == "panel") view.panel = text();
         if (word == "axis")
             view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
@@ -134,6 +135,7 @@ std::string formatView(const ViewState& view) {
     if (view.showsEverything) words << "everything";
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (!view.entry.empty()) add("entry", asOneWord(view.entry));
+    if (!view.courses.empty()) add("courses", asOneWord(view.courses));
     if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
     return words.join(' ').toStdString();
 }

@@ -29,6 +29,7 @@ struct ViewState {
     std::string view;              ///< the one that the user has chosen: "tree"; empty: whichever the run needs
     std::string panel;             ///< in the bottom drawer: "timeline"; empty: the drawer is closed
     std::string entry;             ///< the id of the study guide's entry that has opened the run
+    std::string courses;           ///< Only a journal has these, as course_text.h writes them.
     bool details = false;          ///< the details drawer is open
     bool showsEverything = false;  ///< also the details that the lesson leaves out
     std::optional<Axis> axis;

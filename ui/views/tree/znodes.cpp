@@ -47,6 +47,8 @@ QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     if (QString unread = unreadZnodeWord(in, item.path); !unread.isEmpty()) return unread;
     const Znode& znode = *item.znode;
     if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
+    if (znode.isContainer()) return ViewText::tr("container");
+    if (znode.ttlMs() > 0) return QStringLiteral("TTL");
     // A plain picture does not count children that it draws.
     if (znode.numChildren > 0 && (!in.isPlain() || item.children.empty()))
         return ViewText::tr("%n children", nullptr, znode.numChildren);

@@ -6,6 +6,7 @@
 #include "engine/runs/playback/own_questions.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/text/branch_words.h"
@@ -59,6 +60,7 @@ void BranchActions::addWays() {
                             .leadsAway = true},
                  .isEnabled = [this] { return hasWayBack(); }},
                 [this] { showAlone(wayBack()); });
+    connect(&m_shell.part<RunActions>(), &RunActions::detourEnded, &actions.action("branch.back"), &QAction::trigger);
     const auto isInLesson = [this] {
         return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson;
     };

@@ -9,6 +9,7 @@
 #include "ui/models/lens/view_state.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
@@ -158,7 +159,9 @@ void DocumentActions::keepViewInJournal() {
     auto* timer = new QTimer(this);
     timer->setSingleShot(true);
     timer->callOnTimeout(this, [this] {
-        if (!m_shell.showsReal()) m_journal->setView(formatView(m_shell.viewState()));
+        ViewState view = m_shell.viewState();
+        view.courses = m_shell.part<CourseLead>().text();
+        if (!m_shell.showsReal()) m_journal->setView(formatView(view));
     });
     const auto writeSoon = [timer] {
         if (!timer->isActive()) timer->start(kRestMs);
@@ -222,7 +225,9 @@ void DocumentActions::recover() {
     Journal::Orphan orphan = std::move(m_orphans.front());
     m_orphans.erase(m_orphans.begin());
     nameShippedLesson(orphan.document);
+    const std::string courses = parseView(orphan.document.view, 0).courses;
     m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.knownAt);
+    m_shell.part<CourseLead>().restore(courses);
     m_shell.part<StudyPath>().rejoinIfAtStop();
     const auto discard = [this, orphan](const QByteArray&) {
         if (m_journal->works()) orphan.discard();

@@ -3,9 +3,10 @@
 
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/share_code.h"
+#include "ui/features/course/guide_courses.h"
 #include "ui/features/course/link.h"
 #include "ui/widgets/guide/guide_page.h"
-#include "ui/widgets/guide/note_walk.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/practice.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -102,7 +103,7 @@ bool ShareCodes::open(const QString& text) {
     if (const auto* guide = std::get_if<GuideLink>(&read)) {
         m_shell.part<GuidePage>().follow(*guide);
     } else if (const auto* note = std::get_if<NoteLink>(&read)) {
-        m_shell.part<NoteWalk>().begin(note->section);
+        m_shell.part<CourseLead>().begin(courseOfNote(note->section));
     } else if (const auto* name = std::get_if<ProblemName>(&read)) {
         m_shell.part<Practice>().open(*name);
     } else if (const auto* link = std::get_if<ScriptLink>(&read)) {

@@ -26,6 +26,7 @@ namespace zab {
 
 CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme, std::optional<GuideTopic> section)
     : QDialog(&window),
+      m_theme(theme),
       m_section(section),
       m_hasRightClaims(new QCheckBox(tr("Add the right claims, to make a summary of ZooKeeper"))),
       m_page(new QTextBrowser),
@@ -47,11 +48,7 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme, std::o
         column->addWidget(part);
 
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    const auto showPage = [this, theme] {
-        m_page->setMarkdown(markdown());
-        styleMarkdown(*m_page->document(), theme);
-    };
-    connect(m_hasRightClaims, &QCheckBox::toggled, this, showPage);
+    connect(m_hasRightClaims, &QCheckBox::toggled, this, &CorrectionsDialog::showPage);
     connect(copy, &QPushButton::clicked, this, [this] {
         QGuiApplication::clipboard()->setText(markdown());
         m_status->setText(tr("Copied."));
@@ -72,12 +69,38 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme, std::o
     resize((QSize(54, 42) * fontMetrics().height()).boundedTo(window.size() * 0.96));
 }
 
-// A clicker pages through the corrections, and from their top back to the last verdict.
-bool CorrectionsDialog::eventFilter(QObject* watched, QEvent* event) {
-    const bool goesBack = event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_PageUp;
-    if (!goesBack || m_page->verticalScrollBar()->value() > 0) return QDialog::eventFilter(watched, event);
+void CorrectionsDialog::showPage() {
+    m_page->setMarkdown(markdown());
+    styleMarkdown(*m_page->document(), m_theme);
+}
+
+void CorrectionsDialog::enlargeFor(int textPixels, QSize room) {
+    m_page->setStyleSheet(QStringLiteral("QTextBrowser { font-size: %1px; }").arg(textPixels));
+    m_page->ensurePolished();
+    m_hasRightClaims->hide();
+    showPage();
+    resize(room * 0.96);
+}
+
+// A clicker pages through the corrections, and leaves them at either end.
+bool CorrectionsDialog::turnPage(int key) {
+    if (key != Qt::Key_PageUp && key != Qt::Key_PageDown) return false;
+    QScrollBar& bar = *m_page->verticalScrollBar();
+    const int before = bar.value(), overlap = 2 * m_page->fontMetrics().height();
+    bar.setValue(before + (key == Qt::Key_PageUp ? -1 : 1) * std::max(overlap, bar.pageStep() - overlap));
+    if (bar.value() != before) return true;
     reject();
+    if (key == Qt::Key_PageDown) emit pagedThrough();
     return true;
+}
+
+void CorrectionsDialog::keyPressEvent(QKeyEvent* event) {
+    if (!turnPage(event->key())) QDialog::keyPressEvent(event);
+}
+
+bool CorrectionsDialog::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress && turnPage(static_cast<QKeyEvent*>(event)->key())) return true;
+    return QDialog::eventFilter(watched, event);
 }
 
 QString CorrectionsDialog::markdown(bool isForPaper) const {

@@ -2,15 +2,16 @@
 #include "ui/widgets/guide/guide_page.h"
 
 #include "ui/bridge/lab_client.h"
+#include "ui/features/course/guide_courses.h"
 #include "ui/features/course/link.h"
-#include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/guide/corrections_dialog.h"
+#include "ui/widgets/guide/guide_entry_look.h"
 #include "ui/widgets/guide/guide_run.h"
-#include "ui/widgets/guide/note_walk.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QBoxLayout>
@@ -26,90 +27,23 @@
 namespace zab {
 namespace {
 
-/// The values are the rows of the list's filter.
-enum class ListedKinds : std::uint8_t { All = 0, Claims = 1, Questions = 2 };
+using ListedKinds = GuidePage::Listed;
 
-/// nullptr for the heading of a topic.
-const GuideEntry* guideEntryOf(const QTreeWidgetItem* row) {
-    const QVariant index = row ? row->data(0, Qt::UserRole) : QVariant();
-    return index.isValid() ? &guideEntries()[index.toUInt()] : nullptr;
-}
-
-bool isListed(const GuideEntry& entry, const QComboBox& kinds) {
-    const auto listed = static_cast<ListedKinds>(kinds.currentIndex());
-    return listed != (entry.grade ? ListedKinds::Questions : ListedKinds::Claims);
-}
-
-QColor truthColor(Truth truth, const Theme& theme) {
-    if (truth == Truth::HalfRight) return theme.color(Ink::LookingText);
-    return theme.color(truth == Truth::Right ? Ink::LeadingText : Ink::DownText);
-}
-
-/// A faulty claim is crossed out once it has been judged, as the student would do in the note.
-QTreeWidgetItem* guideRow(const GuideEntry& entry, bool isOpen, const Theme& theme) {
-    auto* row = new QTreeWidgetItem(QStringList{guideWords(entry.question)});
-    row->setData(0, Qt::UserRole, static_cast<uint>(&entry - guideEntries().data()));
-    row->setToolTip(0, QStringLiteral("<p>%1</p>").arg(row->text(0).toHtmlEscaped()));
-    row->setForeground(1, theme.color(Ink::TextSoft));
-    if (!entry.grade) {
-        const bool isOftenMissed = entry.verdict != UsualAnswer::Unremarkable;
-        row->setText(1, isOftenMissed ? GuidePage::tr("often missed") : GuidePage::tr("interview"));
-    } else if (isOpen) {
-        row->setText(1, GuidePage::tr("Right or wrong?"));
-    } else {
-        const Truth truth = entry.grade->truth;
-        const bool wasMissed = StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong;
-        row->setText(1, wasMissed ? GuidePage::tr("%1 (missed)").arg(truthWord(truth)) : truthWord(truth));
-        row->setForeground(1, truthColor(truth, theme));
-        QFont font;
-        font.setStrikeOut(truth != Truth::Right);
-        row->setFont(0, font);
+bool isListed(const GuideEntry& entry, ListedKinds kinds) {
+    switch (kinds) {
+        case ListedKinds::Claims: return entry.grade.has_value();
+        case ListedKinds::Questions: return !entry.grade;
+        case ListedKinds::FaultyClaims: return entry.needsCorrecting();
+        case ListedKinds::CoreQuestions: return std::ranges::contains(coreQuestions(), &entry);
+        case ListedKinds::All: break;
     }
-    row->setData(0, Qt::AccessibleDescriptionRole, row->text(1));
-    return row;
+    return true;
 }
 
-QTreeWidgetItem* guideHeading(GuideTopic topic, const Theme& theme) {
-    auto* row = new QTreeWidgetItem(QStringList{guideTopicTitle(topic)});
-    row->setFlags(Qt::NoItemFlags);  // the arrow keys pass it
-    QFont bold;
-    bold.setBold(true);
-    row->setFont(0, bold);
-    row->setForeground(0, theme.color(Ink::Accent));
-    return row;
-}
-
-QString guideEntryHtml(const GuideEntry& entry, bool isOpen, bool isForClass, const QString& run, const Theme& theme) {
-    const auto paragraph = [](const QString& text, const QColor& color, const char* form) {
-        return QStringLiteral("<p style='color: %1'>%2</p>")
-            .arg(color.name(), QString::fromLatin1(form).arg(text.toHtmlEscaped()));
-    };
-    const QColor &plain = theme.color(Ink::Text), &soft = theme.color(Ink::TextSoft);
-    QString html = paragraph(guideTopicTitle(entry.topic), soft, "%1") +
-                   paragraph(guideWords(entry.question), plain, "<big><b>%1</b></big>");
-    if (isOpen) {
-        html += paragraph(GuidePage::tr("In other words, a popular study note says this. Is it right?"), plain, "%1");
-        if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry); said && !isForClass)
-            html += paragraph(GuidePage::tr("This claim has changed since you answered “%1”.").arg(truthWord(*said)),
-                              plain, "%1");
-        return html + paragraph(gradingRule(), soft, "%1");
-    }
-    if (const auto& grade = entry.grade) {
-        html += paragraph(truthSentence(grade->truth), truthColor(grade->truth, theme), "<big><b>%1</b></big>");
-        html += paragraph(guideWords(entry.answer), plain, "%1");
-        if (grade->truth != Truth::Right)
-            html +=
-                paragraph(GuidePage::tr("Write instead: %1").arg(guideWords(grade->correction)), plain, "<b>%1</b>");
-        const Truth said = StudyRecord::judgmentOf(entry).value_or(grade->truth);
-        const QString own = said == grade->alsoAccepted ? GuidePage::tr("Your answer, “%1”, counts too.")
-                                                        : GuidePage::tr("Your answer: %1");
-        return html + paragraph(own.arg(truthWord(said)), soft, "%1");
-    }
-    html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
-    if (entry.verdict != UsualAnswer::Unremarkable)
-        html += paragraph(usualAnswerHeading(entry.verdict), theme.color(Ink::DownText), "<b>%1</b>") +
-                paragraph(guideWords(entry.usual), plain, "%1");
-    return html + paragraph(run, soft, "%1");
+const GuideEntry* firstDueQuestion() {
+    const auto due =
+        std::ranges::find_if(coreQuestions(), [](const GuideEntry* one) { return StudyRecord::isDue(*one); });
+    return due == coreQuestions().end() ? nullptr : *due;
 }
 
 QString judgedClaimsText(bool isForClass) {
@@ -124,11 +58,14 @@ QString judgedClaimsText(bool isForClass) {
 }  // namespace
 
 GuidePage::GuidePage(Shell& shell)
-    : m_shell(shell), m_run(new GuideRun(shell, this)), m_walk(new NoteWalk(shell, *m_run)) {
+    : m_shell(shell), m_run(new GuideRun(shell, this)), m_course(shell.part<CourseLead>()) {
     setProperty("keyboardPart", true);
     connect(m_run, &GuideRun::entryWanted, this, &GuidePage::open);
-    connect(m_run, &GuideRun::nextClaimWanted, this, &GuidePage::openNextClaim);
-    connect(m_walk, &NoteWalk::ended, this, &GuidePage::showCorrections);
+    connect(&m_course, &CourseLead::ended, this, [this](const Course& course) {
+        const auto* last = course.stopAs<const GuideEntry*>();
+        if (last && course.kind != Course::Kind::Note) open(*last);
+        if (last && (*last)->grade) showCorrections(sectionOf(course));
+    });
     connect(&shell.bench.appearance, &Appearance::themeChanged, this, &GuidePage::dress);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, &GuidePage::dress);
     connect(&shell.mode, &WindowMode::changed, this, [this] {
@@ -170,7 +107,7 @@ void GuidePage::build() {
     m_teach->setMenu(&m_shell.actions.menu("guide.teach"));
     m_kinds = new QComboBox;
     m_kinds->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_kinds->addItems({{}, {}, {}});
+    m_kinds->addItems({{}, {}, {}, {}, {}});
     auto* choices = new QHBoxLayout;
     choices->addWidget(m_teach);
     choices->addStretch();
@@ -201,6 +138,11 @@ QWidget* GuidePage::makeEntryCard() {
         button->setObjectName(QStringLiteral("guess%1").arg(static_cast<int>(guess)));
         connect(button, &QToolButton::clicked, this, [this, guess] { judge(guess); });
         buttons->addWidget(button->asPrimary());
+    }
+    for (const auto& [button, name] :
+         {std::pair(&m_reveal, "guideReveal"), {&m_knew, "guideKnew"}, {&m_missed, "guideMissed"}}) {
+        buttons->addWidget(*button = (new FrameButton)->asPrimary());
+        (*button)->setObjectName(QLatin1String(name));
     }
     buttons->addWidget(m_show = (new FrameButton)->asPrimary());
     buttons->addWidget(m_predict = new FrameButton);
@@ -233,7 +175,7 @@ void GuidePage::connectParts() {
                 follow(*link);
             } else if (const auto* note = std::get_if<NoteLink>(&pasted)) {
                 m_search->clear();
-                m_walk->begin(note->section);
+                m_course.begin(courseOfNote(note->section));
             }
         },
         Qt::QueuedConnection);  // The search itself must come first, or it would choose another entry.
@@ -242,8 +184,15 @@ void GuidePage::connectParts() {
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
         if (guideEntryOf(row) && m_show->isVisible()) showChosen();
     });
+    connect(m_reveal, &QToolButton::clicked, this, [this] {
+        m_revealed = m_chosen;
+        choose(m_chosen);
+        m_knew->setFocus();
+    });
+    connect(m_knew, &QToolButton::clicked, this, [this] { noteRecalled(true); });
+    connect(m_missed, &QToolButton::clicked, this, [this] { noteRecalled(false); });
     connect(m_show, &QToolButton::clicked, this, &GuidePage::showChosen);
-    connect(m_predict, &QToolButton::clicked, this, [this] { m_run->openAtQuestion(*m_chosen); });
+    connect(m_predict, &QToolButton::clicked, this, [this] { m_course.begin(selfTestFrom(*m_chosen)); });
 }
 
 void GuidePage::dress() {
@@ -273,6 +222,11 @@ void GuidePage::dress() {
     m_kinds->setItemText(static_cast<int>(ListedKinds::All), tr("Everything"));
     m_kinds->setItemText(static_cast<int>(ListedKinds::Claims), tr("Claims of the note"));
     m_kinds->setItemText(static_cast<int>(ListedKinds::Questions), tr("Interview questions"));
+    m_kinds->setItemText(static_cast<int>(ListedKinds::FaultyClaims), tr("Claims that need correcting"));
+    m_kinds->setItemText(static_cast<int>(ListedKinds::CoreQuestions), tr("Core interview questions"));
+    m_reveal->setText(tr("Show the answer"));
+    m_knew->setText(tr("I knew it"));
+    m_missed->setText(tr("I missed it"));
     m_corrections->setText(tr("Corrections"));
     m_search->setPlaceholderText(tr("Type a question, or words from your notes, in English or Chinese"));
     m_search->setAccessibleName(tr("Search the study guide"));
@@ -287,6 +241,7 @@ void GuidePage::dress() {
 }
 
 void GuidePage::open(const GuideEntry* entry) {
+    m_isReviewing = false;
     if (!m_search) {
         build();
         const auto first = std::ranges::find_if(guideEntries(), [this](const GuideEntry& one) { return isOpen(one); });
@@ -294,8 +249,8 @@ void GuidePage::open(const GuideEntry* entry) {
     }
     if (!m_shell.mode.layout().guide) m_isFromHome = m_shell.mode.layout().home;
     if (entry) {
-        m_search->clear();
-        if (!isListed(*entry, *m_kinds)) m_kinds->setCurrentIndex(static_cast<int>(ListedKinds::All));
+        if (!std::ranges::contains(findInGuide(m_search->text()), entry)) m_search->clear();
+        if (!isListed(*entry, listed())) m_kinds->setCurrentIndex(static_cast<int>(ListedKinds::All));
         m_chosen = entry;
     }
     m_shell.bench.client.post(Pause{});
@@ -309,6 +264,15 @@ void GuidePage::open(const GuideEntry* entry) {
     m_search->setFocus();
     m_search->selectAll();
 }
+
+void GuidePage::openList(Listed kinds, const GuideEntry* entry) {
+    open();
+    m_search->clear();
+    m_kinds->setCurrentIndex(static_cast<int>(kinds));
+    fill(entry);
+}
+
+GuidePage::Listed GuidePage::listed() const { return static_cast<Listed>(m_kinds->currentIndex()); }
 
 void GuidePage::follow(const GuideLink& link) {
     if (link.opensRun) m_run->open(*link.entry);
@@ -327,9 +291,14 @@ void GuidePage::fill(const GuideEntry* wanted) {
     m_list->clear();
     QTreeWidgetItem* current = nullptr;
     GuideTopic last = GuideTopic::Count_;
-    for (const GuideEntry* entry : findInGuide(m_search->text())) {
-        if (!isListed(*entry, *m_kinds)) continue;
-        if (isInOrder && entry->topic != last) m_list->addTopLevelItem(guideHeading(entry->topic, theme));
+    const std::vector<const GuideEntry*> found =
+        isInOrder && isRecalling() ? coreQuestions() : findInGuide(m_search->text());
+    if (const QString name = nameMissingFromGuide(m_search->text()); !name.isEmpty() && !found.empty())
+        m_list->addTopLevelItem(guideHeading(tr("No entry mentions “%1”. These may be related:").arg(name), theme));
+    for (const GuideEntry* entry : found) {
+        if (!isListed(*entry, listed())) continue;
+        if (isInOrder && !isRecalling() && entry->topic != last)
+            m_list->addTopLevelItem(guideHeading(guideTopicTitle(entry->topic), theme));
         last = entry->topic;
         QTreeWidgetItem* row = guideRow(*entry, isOpen(*entry), theme);
         m_list->addTopLevelItem(row);
@@ -341,37 +310,44 @@ void GuidePage::fill(const GuideEntry* wanted) {
 }
 
 bool GuidePage::isOpen(const GuideEntry& entry) const {
-    return entry.grade &&
-           (isForClass() || !StudyRecord::judgmentOf(entry) || std::ranges::count(m_retried, &entry) > 0);
+    if (!entry.grade) return isRecalling() && &entry != m_revealed;
+    // Whoever searches wants a fact, and would take a faulty claim for one.
+    const bool isLookedUp = !m_search->text().trimmed().isEmpty() || listed() == Listed::FaultyClaims;
+    if (entry.needsCorrecting() && isLookedUp) return false;
+    return isForClass() || !StudyRecord::judgmentOf(entry);
+}
+
+void GuidePage::noteRecalled(bool hasKnownIt) {
+    if (!isForClass()) StudyRecord::noteRecalled(*m_chosen, hasKnownIt);
+    m_revealed = nullptr;
+    const QTreeWidgetItem* below = m_list->itemBelow(m_list->currentItem());
+    const GuideEntry* next = m_isReviewing ? firstDueQuestion() : guideEntryOf(below);
+    fill(next ? next : m_chosen);
+    if (next) return m_reveal->setFocus();
+    m_shell.messages.confirm(tr("That was the last question. What you missed comes back in tomorrow's review."));
 }
 
 bool GuidePage::isForClass() const { return m_shell.mode.layout().isPresenting(); }
 
 void GuidePage::showChosen() {
-    if (m_chosen->grade && isForClass()) m_walk->begin({}, m_chosen);
+    if (m_chosen->grade && isForClass()) m_course.begin(courseOfNote({}, m_chosen));
     else m_run->open(*m_chosen);
 }
 
-void GuidePage::openNextClaim(const GuideEntry* after) {
-    if (!m_retried.empty()) return open(m_retried.front());
-    const std::span<const GuideEntry> all = guideEntries();
-    const auto first = static_cast<std::size_t>(after - all.data());
-    for (std::size_t i = 1; i < all.size(); ++i)
-        if (const GuideEntry& entry = all[(first + i) % all.size()]; isOpen(entry)) return open(&entry);
-    open(after);
-    showCorrections();
-}
-
 void GuidePage::retryMissedClaims() {
-    m_retried.clear();
-    for (const GuideEntry& entry : guideEntries())
-        if (StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong || StudyRecord::isDue(entry))
-            m_retried.push_back(&entry);
-    open(m_retried.empty() ? nullptr : m_retried.front());
+    if (std::optional<Course> missed = courseOfMissedClaims()) m_course.begin(std::move(*missed));
+    else if (const GuideEntry* question = firstDueQuestion()) openList(Listed::CoreQuestions, question);
+    else open();
+    m_isReviewing = firstDueQuestion() != nullptr;
 }
 
 void GuidePage::showCorrections(std::optional<GuideTopic> section) {
     auto* dialog = new CorrectionsDialog(m_shell.window, m_shell.bench.appearance.theme(), section);
+    if (isForClass()) dialog->enlargeFor(m_shell.mode.layout().panelTextPixels, m_shell.window.size());
+    connect(&m_shell.documents, &Documents::opened, dialog, &QDialog::reject);
+    connect(dialog, &CorrectionsDialog::pagedThrough, this, [this] {
+        if (!m_shell.mode.layout().guide) open();
+    });
     connect(dialog, &CorrectionsDialog::runWanted, this, [this](const GuideEntry* claim) { m_run->open(*claim); });
     dialog->open();
 }
@@ -380,18 +356,20 @@ void GuidePage::choose(const GuideEntry* entry) {
     m_chosen = entry;
     const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
     const GuidePlace place = script ? guidePlaceIn(*script, *entry).value_or(GuidePlace()) : GuidePlace();
-    const bool asks = isOpenClaim() && !isForClass();
+    const bool isHidden = entry && isOpen(*entry), asks = isHidden && entry->grade && !isForClass();
+    const bool isRecalled = entry && isRecalling();
     for (FrameButton* guess : m_guesses) guess->setVisible(asks);
-    m_show->setVisible(script && !asks);
-    m_predict->setVisible(place.question > 0 && !entry->grade);
+    m_reveal->setVisible(isRecalled && isHidden);
+    for (FrameButton* button : {m_knew, m_missed}) button->setVisible(isRecalled && !isHidden);
+    m_show->setVisible(script && !asks && !(isRecalled && isHidden));
+    m_predict->setVisible(place.question > 0 && !entry->grade && !isRecalled);
     if (!script) return m_answer->clear();
     const QString run = tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str()));
-    m_answer->setHtml(guideEntryHtml(*entry, isOpenClaim(), isForClass(), run, m_shell.bench.appearance.theme()));
+    m_answer->setHtml(guideEntryHtml(*entry, isHidden, isForClass(), run, m_shell.bench.appearance.theme()));
     m_answer->setAccessibleDescription(m_answer->toPlainText());
 }
 
 void GuidePage::judge(Truth guess) {
-    std::erase(m_retried, m_chosen);
     m_run->open(*m_chosen);
     m_run->judge(guess);
 }
@@ -415,9 +393,10 @@ void GuidePage::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) return leave();
     if (!isEnter || !m_chosen) return QFrame::keyPressEvent(event);
     if (auto* button = qobject_cast<FrameButton*>(focusWidget())) return button->click();
+    if (m_reveal->isVisible()) return m_reveal->click();
     if (m_guesses.front()->isVisible()) return m_guesses.front()->setFocus();
-    if (event->modifiers().testFlag(Qt::ShiftModifier)) m_run->openAtQuestion(*m_chosen);
-    else showChosen();
+    if (!event->modifiers().testFlag(Qt::ShiftModifier)) showChosen();
+    else if (m_predict->isVisible()) m_predict->click();
 }
 
 /// The arrow keys move in the list while one types.

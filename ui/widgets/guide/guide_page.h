@@ -15,9 +15,9 @@ class QTreeWidget;
 
 namespace zab {
 
+class CourseLead;
 class FrameButton;
 class GuideRun;
-class NoteWalk;
 class Shell;
 struct GuideLink;
 
@@ -26,14 +26,18 @@ class GuidePage : public QFrame {
     Q_OBJECT
 
 public:
+    /// The values are the rows of the list's filter.
+    enum class Listed : std::uint8_t { All = 0, Claims = 1, Questions = 2, FaultyClaims = 3, CoreQuestions = 4 };
+
     /// The parts are made when the page is first opened.
     explicit GuidePage(Shell& shell);
 
     /// Opens the guide at `entry`, one of guideEntries(). By default, the guide opens where the user left it, or at the
     /// first unjudged claim.
     void open(const GuideEntry* entry = nullptr);
+    void openList(Listed kinds, const GuideEntry* entry = nullptr);
     void follow(const GuideLink& link);
-    /// Asks the missed claims again, one after the other.
+    /// Asks the missed claims again, one after the other, or else the interview questions that are due.
     void retryMissedClaims();
     void showCorrections(std::optional<GuideTopic> section = {});
     /// nullptr if the search has found nothing.
@@ -55,9 +59,10 @@ private:
     void choose(const GuideEntry* entry);
     /// A claim shows its verdict only once the student has judged it, and never in front of a class.
     bool isOpen(const GuideEntry& entry) const;
-    bool isOpenClaim() const { return m_chosen && isOpen(*m_chosen); }
-    /// When no claim is left, the student gets the corrections.
-    void openNextClaim(const GuideEntry* after);
+    Listed listed() const;
+    /// The core questions hide their answers until the student asks.
+    bool isRecalling() const { return listed() == Listed::CoreQuestions; }
+    void noteRecalled(bool hasKnownIt);
     /// In front of a class, a claim is taught instead of judged.
     bool isForClass() const;
     void showChosen();
@@ -66,7 +71,7 @@ private:
 
     Shell& m_shell;
     GuideRun* m_run;
-    NoteWalk* m_walk;
+    CourseLead& m_course;
     QLabel *m_title = nullptr, *m_count = nullptr;
     QLineEdit* m_search = nullptr;
     QComboBox* m_kinds = nullptr;
@@ -74,11 +79,11 @@ private:
     QTextBrowser* m_answer = nullptr;
     QBoxLayout* m_body = nullptr;
     FrameButton *m_back = nullptr, *m_show = nullptr, *m_predict = nullptr, *m_corrections = nullptr;
-    FrameButton* m_teach = nullptr;
+    FrameButton *m_teach = nullptr, *m_reveal = nullptr, *m_knew = nullptr, *m_missed = nullptr;
     std::vector<FrameButton*> m_guesses;  ///< by Truth
-    const GuideEntry* m_chosen = nullptr;
-    std::vector<const GuideEntry*> m_retried;  ///< These claims count as open until they are judged again.
+    const GuideEntry *m_chosen = nullptr, *m_revealed = nullptr;
     bool m_isFromHome = false;
+    bool m_isReviewing = false;  ///< Only the questions that are due follow one another.
 };
 
 }  // namespace zab

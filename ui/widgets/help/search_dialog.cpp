@@ -212,13 +212,13 @@ void SearchDialog::listTerm(const QString& typed) {
 void SearchDialog::listQuestions() {
     auto* page = m_shell.window.findChild<GuidePage*>();
     if (!page) return;
+    const auto kindOf = [](const std::optional<ClaimGrade>& grade) {
+        if (!grade) return tr("Question");
+        if (grade->truth == Truth::HalfRight) return tr("Half-right claim");
+        return grade->truth == Truth::Wrong ? tr("Wrong claim") : tr("Claim");
+    };
     for (const GuideEntry* asked : findInGuide(m_input->text()))
-        list({asked->grade ? tr("Claim") : tr("Question"),
-              guideWords(asked->question),
-              {},
-              {},
-              [page, asked] { page->open(asked); }},
-             false);
+        list({kindOf(asked->grade), guideWords(asked->question), {}, {}, [page, asked] { page->open(asked); }}, false);
 }
 
 std::vector<const SearchDialog::Entry*> SearchDialog::rankedLessons() {

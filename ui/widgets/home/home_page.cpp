@@ -36,12 +36,10 @@ bool hasPracticed() {
     return std::ranges::any_of(allSkills(), [](Skill one) { return !StudyRecord::historyOf(one).all().empty(); });
 }
 
-/// Shows a dot for each skill after `line`, and says in words what the dots mean.
 void showSkills(HomeCard& card, const QString& title, const QString& line, const std::vector<Skill>& skills) {
-    const auto mastered =
-        static_cast<int>(std::ranges::count_if(skills, [](Skill one) { return levelOf(one).isMastered(); }));
-    const QString dots = HomePage::tr("Mastered %1").arg(dotsText(mastered, static_cast<int>(skills.size())));
-    card.setTexts(title, skills.empty() ? line : (line + u'\n' + dots).trimmed());
+    const auto mastered = std::ranges::count_if(skills, [](Skill one) { return levelOf(one).isMastered(); });
+    const QString count = HomePage::tr("Mastered: %1 of %2").arg(mastered).arg(skills.size());
+    card.setTexts(title, skills.empty() ? line : (line + u'\n' + count).trimmed());
     card.setToolTip(skills.empty() ? QString()
                                    : HomePage::tr("Skills mastered: %1 of %2").arg(mastered).arg(skills.size()));
     card.setAccessibleName((title + u'\n' + card.toolTip()).trimmed());
@@ -62,7 +60,9 @@ HomePage::HomePage(Shell& shell)
       m_search(new FrameButton),
       m_recent(new FrameButton),
       m_challenges(new FrameButton),
-      m_teach(new FrameButton),
+      m_start(new FrameButton),
+      m_sections(new FrameButton),
+      m_interview(new FrameButton),
       m_studies(new QCheckBox),
       m_topicGrid(new QGridLayout) {
     setFrameShape(QFrame::NoFrame);
@@ -158,17 +158,22 @@ QLayout* HomePage::makeWays() {
     connect(m_path, &QAbstractButton::clicked, this,
             [this] { m_shell.actions.action(nextStepOf(m_lessons).action).trigger(); });
     m_path->setPrimary(true);
-    column->addWidget(m_tour = cardFor("lesson.0"));
-    column->addWidget(m_start = cardFor("path"));
-    m_start->setObjectName(QStringLiteral("start"));
-    column->addWidget(m_practice = cardFor("practice"));
-    m_challenges->setObjectName(QStringLiteral("challenge.continue"));
-    connect(m_challenges, &QToolButton::clicked, &m_shell.actions.action("challenge.continue"), &QAction::trigger);
-    (new QHBoxLayout(m_practice))->addWidget(m_challenges, 0, Qt::AlignRight | Qt::AlignTop);
-    column->addWidget(m_guide = cardFor("faq"));
-    m_teach->setObjectName(QStringLiteral("guide.note"));
-    connect(m_teach, &QToolButton::clicked, &m_shell.actions.action("guide.note"), &QAction::trigger);
-    (new QHBoxLayout(m_guide))->addWidget(m_teach, 0, Qt::AlignRight | Qt::AlignTop);
+    // The cards stay where they are, whatever the user has looked at.
+    const auto addCard = [this, column](const char* id, FrameButton* button, const char* buttonId) {
+        HomeCard* card = cardFor(id);
+        column->addWidget(card);
+        (new QHBoxLayout(card))->addWidget(button, 0, Qt::AlignRight | Qt::AlignTop);
+        button->setObjectName(QLatin1String(buttonId));
+        return card;
+    };
+    m_tour = addCard("lesson.0", m_start, "start");
+    m_note = addCard("guide.note", m_sections, "sections");
+    m_practice = addCard("practice", m_challenges, "challenge.continue");
+    m_guide = addCard("faq", m_interview, "guide.interview");
+    m_sections->setMenu(&m_shell.actions.menu("guide.teach"));
+    for (const auto& [button, id] :
+         {std::pair(m_start, "path"), {m_challenges, "challenge.continue"}, {m_interview, "guide.interview"}})
+        connect(button, &QToolButton::clicked, &m_shell.actions.action(id), &QAction::trigger);
     column->addWidget(m_open = cardFor("file.open"));
     m_recent->setObjectName(QStringLiteral("recent"));
     m_recent->setMenu(&m_shell.actions.menu("file.recent"));
@@ -268,12 +273,10 @@ void HomePage::refresh() {
     m_status->setText(m_picture->status());
     const NextStep next = nextStepOf(m_lessons);
     m_path->setTexts(next.title, next.line);
-    // The second card is for those who have not begun a path: the tour, or else the start that the first card has left.
-    const bool hasBegunPath = StudyRecord::place(firstHour()) || StudyRecord::place(secondHour());
     m_tour->setTexts(m_shell.actions.action("lesson.0").text(), tr("If you know ZooKeeper: ZabLab in five minutes"));
-    m_tour->setVisible(!hasBegunPath && next.action == "path");
-    m_start->setTexts(m_shell.actions.action("path").text(), tr("If you are new to ZooKeeper"));
-    m_start->setVisible(!hasBegunPath && next.action != "path");
+    // A newcomer who has looked at something else first must still find the start.
+    m_start->setText(m_shell.actions.action("path").text());
+    m_start->setVisible(!StudyRecord::place(firstHour()) && next.action != "path");
     const int won = StudyRecord::challengesWon();
     m_challenges->setText(won == 0 ? tr("Challenges")
                                    : tr("Challenges: %1 of %2 won").arg(won).arg(courseChallenges().size()));
@@ -281,8 +284,12 @@ void HomePage::refresh() {
     if (hasPracticed()) showSkills(*m_practice, tr("Practice"), {}, allSkills());
     else showSkills(*m_practice, tr("Practice"), tr("Ten new problems, graded by the simulator"), {});
     m_guide->setTexts(tr("Study guide"), tr("Check a note, or an interview answer"));
-    m_teach->setText(tr("Teach the note"));
-    m_teach->setToolTip(m_shell.actions.action("guide.note").toolTip());
+    m_interview->setText(tr("Interview"));
+    m_interview->setToolTip(m_shell.actions.action("guide.interview").toolTip());
+    m_note->setTexts(tr("Teach the note"),
+                     tr("%1 claims about ZooKeeper, each checked in a run").arg(guideClaims().size()));
+    m_note->setToolTip(m_shell.actions.action("guide.note").toolTip());
+    m_sections->setText(tr("Sections"));
     m_open->setTexts(tr("Open a file"), tr("A lecture, server logs, or a zoo.cfg"));
     m_recent->setText(tr("Recent files"));
     m_recent->setVisible(!m_shell.documents.recentFiles().isEmpty());

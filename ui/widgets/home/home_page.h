@@ -54,9 +54,10 @@ private:
     LessonMenus& m_lessons;
     LivePicture* m_picture;
     QLabel *m_motto, *m_sandboxTitle, *m_status, *m_lessonsTitle;
-    FrameButton *m_done, *m_resume, *m_search, *m_recent, *m_challenges, *m_teach, *m_menus = nullptr;
+    FrameButton *m_done, *m_resume, *m_search, *m_recent, *m_challenges, *m_start, *m_sections, *m_interview,
+        *m_menus = nullptr;
     QCheckBox* m_studies;
-    HomeCard *m_path = nullptr, *m_tour = nullptr, *m_start = nullptr, *m_practice = nullptr, *m_guide = nullptr,
+    HomeCard *m_path = nullptr, *m_tour = nullptr, *m_note = nullptr, *m_practice = nullptr, *m_guide = nullptr,
              *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;

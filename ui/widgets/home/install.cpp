@@ -2,6 +2,7 @@
 // Home.
 #include "ui/widgets/home/home_page.h"
 #include "ui/widgets/home/path_end_page.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/shell/features.h"
 
 namespace zab {
@@ -33,6 +34,9 @@ void installHome(Shell& shell) {
          .tip = QT_TRANSLATE_NOOP(
              "Shell", "Opens the sandbox with clients that keep writing, and shows everything in one view")},
         [page] { page->playTraffic(); });
+    QObject::connect(&shell.part<CourseLead>(), &CourseLead::ended, page, [&shell](const Course& course) {
+        if (course.kind == Course::Kind::Lessons && !course.path) shell.actions.action("home").trigger();
+    });
     shell.frame.setPathEnd(new PathEndPage(shell));
 }
 

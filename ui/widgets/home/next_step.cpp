@@ -39,6 +39,8 @@ std::optional<NextStep> stepOfReview() {
     const char* action = due.isEmpty() ? "guide.retry" : "study.review";
     const auto claims = static_cast<int>(std::ranges::count_if(guideClaims(), &StudyRecord::isDue));
     if (due.isEmpty() && claims > 0) due << HomePage::tr("%n claims that you missed", nullptr, claims);
+    const auto recalled = static_cast<int>(std::ranges::count_if(guideQuestions(), &StudyRecord::isDue));
+    if (due.isEmpty() && recalled > 0) due << HomePage::tr("%n questions that you missed", nullptr, recalled);
     if (due.isEmpty()) return std::nullopt;
     return NextStep{HomePage::tr("Today's review"), listText(due), action};
 }

@@ -7,8 +7,8 @@
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
 #include "ui/widgets/home/next_step.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
-#include "ui/widgets/questions/practice.h"
 #include "ui/widgets/questions/study_path.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
@@ -22,21 +22,23 @@ namespace zab {
 namespace {
 
 /// After an hour, its goal needs what that hour has taught. After a round, it is about the weakest skill.
-const CourseChallenge& challengeAfter(const Plan* path, const Practice::Round& round) {
-    if (path || round.problems.empty()) return challengeFor(path == &secondHour() ? Skill::CatchingUp : Skill::Read);
-    const auto strength = [](const ProblemName& one) { return levelOf(one.skill).casesInARow; };
-    return challengeFor(std::ranges::min(round.problems, {}, strength).skill);
+const CourseChallenge& challengeAfter(const Plan* path, const Course* round) {
+    std::vector<Skill> skills;
+    for (const CourseStop& stop : path || !round ? std::vector<CourseStop>() : round->stops)
+        if (const auto* task = std::get_if<ProblemStop>(&stop)) skills.push_back(task->exercise.skill);
+    if (skills.empty()) return challengeFor(path == &secondHour() ? Skill::CatchingUp : Skill::Read);
+    return challengeFor(std::ranges::min(skills, {}, [](Skill one) { return levelOf(one).casesInARow; }));
 }
 
-QString changeText(const SkillLevel& before, const SkillLevel& now) {
+QString changeText(int casesBefore, const SkillLevel& now) {
     if (now.isMastered())
-        return before.isMastered() ? PathEndPage::tr("Still mastered") : PathEndPage::tr("Mastered in this round");
+        return casesBefore == now.cases ? PathEndPage::tr("Still mastered") : PathEndPage::tr("Mastered in this round");
     if (now.isMissed())
         return PathEndPage::tr("Missed. Solve all %1 kinds of problem in a row to master it.").arg(now.cases);
     return PathEndPage::tr("Kinds of problem solved in a row: %1 of %2 (before: %3)")
         .arg(now.casesInARow)
         .arg(now.cases)
-        .arg(before.casesInARow);
+        .arg(casesBefore);
 }
 
 }  // namespace
@@ -48,6 +50,7 @@ PathEndPage::PathEndPage(Shell& shell)
       m_grid(new QGridLayout),
       m_ways(new QHBoxLayout),
       m_onward(addWay("path.onward")->asPrimary()),
+      m_interview(addWay("path.interview")),
       m_practice(addWay("path.practice")),
       m_challenge(addWay("path.challenge")),
       m_real(addWay("path.real")),
@@ -76,8 +79,9 @@ PathEndPage::PathEndPage(Shell& shell)
             [this] { m_shell.actions.action(nextStepOf(m_shell.part<LessonMenus>()).action).trigger(); });
     connect(m_practice, &QToolButton::clicked, &shell.actions.action("practice"), &QAction::trigger);
     connect(m_challenge, &QToolButton::clicked, this, [this] {
-        m_shell.documents.open(challengeAfter(m_paths.endedPath(), m_shell.part<Practice>().round()).path);
+        m_shell.documents.open(challengeAfter(m_paths.endedPath(), m_shell.part<CourseLead>().kept()).path);
     });
+    connect(m_interview, &QToolButton::clicked, &shell.actions.action("guide.interview"), &QAction::trigger);
     connect(m_real, &QToolButton::clicked, &shell.actions.action("help.real"), &QAction::trigger);
     connect(m_home, &QToolButton::clicked, &shell.actions.action("home"), &QAction::trigger);
     connect(m_again, &QToolButton::clicked, this, [this] {
@@ -98,7 +102,7 @@ void PathEndPage::refresh() {
     if (!m_shell.mode.layout().pathEnd) return;
     m_cards.clear();
     if (const Plan* path = m_paths.endedPath()) listStops(*path);
-    else listRound();
+    else if (const Course* round = m_shell.part<CourseLead>().kept()) listRound(*round);
     for (std::size_t i = m_takeaways.size(); i < m_cards.size(); ++i) {
         HomeCard* card = m_takeaways.emplace_back(new HomeCard(m_shell.bench.appearance));
         card->setParent(widget());
@@ -122,14 +126,22 @@ void PathEndPage::listStops(const Plan& path) {
                            [this, &path, index = m_cards.size()] { m_paths.open(path, {index}); }});
 }
 
-void PathEndPage::listRound() {
-    const Practice::Round& round = m_shell.part<Practice>().round();
+void PathEndPage::listRound(const Course& round) {
     const auto opener = [this](const std::string& id) { return [this, id] { m_shell.actions.action(id).trigger(); }; };
-    auto right = std::ranges::count_if(round.problems, &StudyRecord::isSolved);
-    for (const auto& [skill, before] : round.before)
+    int right = 0;
+    std::map<Skill, int> casesBefore;
+    for (const CourseStop& stop : round.stops) {
+        const auto* task = std::get_if<ProblemStop>(&stop);
+        if (!task || !task->problem) continue;
+        right += StudyRecord::isSolved(task->problem->name) ? 1 : 0;
+        casesBefore.try_emplace(task->exercise.skill, task->casesBefore);
+    }
+    for (const auto& [skill, before] : casesBefore)
         m_cards.push_back(
             {levelText(skill), changeText(before, levelOf(skill)), opener("problem." + std::string(skillId(skill)))});
-    for (const auto& [lesson, question] : round.questions) {
+    for (const CourseStop& stop : round.stops) {
+        if (!std::holds_alternative<StudyRecord::Item>(stop)) continue;
+        const auto [lesson, question] = std::get<StudyRecord::Item>(stop);
         const bool isRight = StudyRecord::resultOf(question->text) == StudyRecord::Result::Right;
         right += isRight ? 1 : 0;
         m_cards.push_back(
@@ -137,7 +149,7 @@ void PathEndPage::listRound() {
              isRight ? tr("You got its question right this time") : tr("Its question comes back in your next review"),
              opener(LessonMenus::actionOf(*lesson))});
     }
-    QStringList heading{tr("You got %1 of %2 right on the first try.").arg(right).arg(round.size)};
+    QStringList heading{tr("You got %1 of %2 right on the first try.").arg(right).arg(round.stops.size())};
     if (!stepOfReview()) heading << tr("Nothing else is due today.");
     m_heading->setText(paragraphText(heading));
 }
@@ -151,6 +163,8 @@ void PathEndPage::showWays() {
     m_practice->setVisible(next.action != "practice");
     m_challenge->setVisible(next.action != "challenge.continue");
     m_challenge->setText(tr("Try a challenge"));
+    m_interview->setText(m_shell.actions.action("guide.interview").text());
+    m_interview->setVisible(path == &secondHour());
     m_real->setText(m_shell.actions.action("help.real").text());
     m_real->setVisible(path == &secondHour());
     m_home->setText(m_shell.actions.action("home").text());

@@ -17,6 +17,7 @@ class FrameButton;
 class HomeCard;
 class Shell;
 class StudyPath;
+struct Course;
 struct Plan;
 
 class PathEndPage : public QScrollArea {
@@ -33,7 +34,7 @@ private:
     FrameButton* addWay(const char* name);
     void refresh();
     void listStops(const Plan& path);
-    void listRound();
+    void listRound(const Course& round);
     void showWays();
     void arrange(int stops);
 
@@ -44,7 +45,7 @@ private:
     QBoxLayout* m_ways;
     std::vector<Card> m_cards;
     std::vector<HomeCard*> m_takeaways;
-    FrameButton *m_onward, *m_practice, *m_challenge, *m_real, *m_home, *m_again;
+    FrameButton *m_onward, *m_interview, *m_practice, *m_challenge, *m_real, *m_home, *m_again;
     QSize m_cells;  ///< The grid has this many columns, and this many cards.
 };
 

@@ -23,7 +23,8 @@ void stepBackOnDetour(Shell& shell) {
     const Progress& progress = shell.progress();
     if (shell.bench.feed.waits()) return;
     if (progress.branch.tells && (progress.beat > 1 || progress.playing)) shell.bench.client.ask(SeekToCaption{1});
-    else shell.actions.action(progress.branch.deeds.empty() ? "branch.back" : "undo").trigger();
+    else if (progress.branch.deeds.empty()) emit shell.part<RunActions>().detourEnded();
+    else shell.actions.action("undo").trigger();
 }
 
 QString detourCaption(Shell& shell) {

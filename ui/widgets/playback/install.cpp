@@ -4,6 +4,7 @@
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/playback/detour.h"
 #include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/playback/run_actions.h"
@@ -83,8 +84,7 @@ void addObservedClient(Shell& shell) {
 void installPlayback(Shell& shell) {
     addObservedClient(shell);
     auto* questions = new QuestionWalk(shell);
-    auto* run = new RunActions(shell);
-    run->addWalk(*questions);
+    auto* run = new RunActions(shell, *new CourseLead(shell), *questions);
     auto* bar = new CaptionBar(shell, *run);
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);

@@ -184,15 +184,19 @@ bool QuestionWalk::revealsForecast() {
     return true;
 }
 
-bool QuestionWalk::goOn(Stride stride) {
+bool QuestionWalk::press(CourseKey key) {
+    return key == CourseKey::Next || key == CourseKey::Step ? goOn(key) : goBack(key);
+}
+
+bool QuestionWalk::goOn(CourseKey key) {
     const bool isPlaying = m_shell.progress().playing;
     const OwnQuestion* question = shown();
     const std::int64_t step = m_shell.bench.feed.view()->step;
     // While the run plays, the window often waits for the engine, and must not lose the key.
     if (m_arrival || (m_shell.bench.feed.waits() && !isPlaying))
-        return m_arrival || (question && stride == Stride::ToStop);
+        return m_arrival || (question && key == CourseKey::Next);
     if (revealsForecast()) return true;
-    if (stride == Stride::ToStop) return (question && goToNextResult(*question)) || leadOn();
+    if (key == CourseKey::Next) return (question && goToNextResult(*question)) || leadOn();
     const auto isAhead = [this](const OwnQuestion::Result& one) { return isStillToTell(*one.verdict); };
     const bool hasStepsLeft = question && std::ranges::any_of(question->results, isAhead);
     const bool isAtEnd = showsEarlierAnswer() || (!askedAfter(step) && !awaitsResult());
@@ -249,16 +253,16 @@ bool QuestionWalk::leadOn() {
 
 // --- Back ------------------------------------------------------------------------------------------------------------
 
-bool QuestionWalk::goBack(Stride stride) {
+bool QuestionWalk::goBack(CourseKey key) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const OwnQuestion* question = shown();
-    if (m_shell.bench.feed.waits()) return m_arrival || (question && stride == Stride::ToStop);
+    if (m_shell.bench.feed.waits()) return m_arrival || (question && key == CourseKey::Back);
     if (!question) return false;
     const bool isUnused = view.subject.end <= m_shell.progress().start.step;
     if (isAtStart()) {
         // The class skips what has prepared the first question, but the lecturer can step back into it.
         const bool isFirst = !askedBefore(*question), presents = m_shell.mode.layout().isPresenting();
-        if (isUnused || (isFirst ? presents : stride == Stride::ToStop)) {
+        if (isUnused || (isFirst ? presents : key == CourseKey::Back)) {
             leadBack(*question);
         } else {
             m_posed = kNone;
@@ -266,7 +270,7 @@ bool QuestionWalk::goBack(Stride stride) {
         }
         return true;
     }
-    if (stride == Stride::Step) return false;
+    if (key == CourseKey::StepBack) return false;
     const Verdict* earlier = nullptr;
     for (const OwnQuestion::Result& result : question->results) {
         const bool isOnWall = result.verdict->step == view.step || result.verdict->event == view.subject.verdict;

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/runs/playback/own_questions.h"
-#include "ui/widgets/playback/walk.h"
+#include "ui/features/course/course.h"
 
 #include <QObject>
 
@@ -14,7 +14,7 @@ namespace zab {
 
 class Shell;
 
-class QuestionWalk : public QObject, public Walk {
+class QuestionWalk : public QObject {
     Q_OBJECT
 public:
     struct Results {
@@ -36,8 +36,8 @@ public:
     /// Returns the prepared run of each ensemble that has questions, in the lecture's order.
     std::vector<const BranchInfo*> examples() const;
 
-    bool goOn(Stride stride) override;
-    bool goBack(Stride stride) override;
+    /// Returns false if an ordinary step is due.
+    bool press(CourseKey key);
     /// Goes to the start of the question that has begun by that step of the run, or else of its first question.
     void goTo(const BranchInfo& run, std::int64_t step);
     void goToResult(const Verdict& result);
@@ -60,6 +60,8 @@ private:
         bool operator==(const Source&) const = default;
     };
 
+    bool goOn(CourseKey key);
+    bool goBack(CourseKey key);
     void refresh();
     void greetOpenedLecture();
     /// Returns the last question whose start the run has reached, or nullptr.

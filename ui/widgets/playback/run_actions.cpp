@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/run_actions.h"
 
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/playback/detour.h"
+#include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
@@ -22,7 +24,9 @@ QString labelOfNextButton(Shell& shell) {
 
 }  // namespace
 
-RunActions::RunActions(Shell& shell) : QObject(&shell), m_shell(shell) {
+RunActions::RunActions(Shell& shell, CourseLead& course, QuestionWalk& questions)
+    : QObject(&shell), m_shell(shell), m_course(course), m_questions(questions) {
+    connect(&course, &CourseLead::keyReleased, this, &RunActions::press);
     addSteps();
     shell.actions.addMenu({"speed", QT_TRANSLATE_NOOP("Shell", "Speed and step size"), {"simulate", 5}});
     addSpeeds();
@@ -55,16 +59,14 @@ void RunActions::addSteps() {
                  .menu = {"simulate", 2},
                  .button = {.label = [this] { return labelOfNextButton(m_shell); }},
                  .repeats = true},
-                [this] {
-                    if (mayContinue()) goOn();
-                });
+                [this] { press(CourseKey::Next); });
     actions.add({.id = "run.back",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"),
                  .keys = "PgUp",
                  .menu = {"simulate", 3},
                  .repeats = true},
-                [this] { goBack(Walk::Stride::ToStop); });
+                [this] { press(CourseKey::Back); });
     actions.add({.id = "run.restart",
                  .label = QT_TRANSLATE_NOOP("Shell", "Start over"),
                  .keys = "Home",
@@ -74,12 +76,12 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Step forward, even at a question"),
                  .keys = "Right",
                  .repeats = true},
-                [this] { stepForward(); });
+                [this] { press(CourseKey::Step); });
     actions.add({.id = "run.stepBack",
                  .label = QT_TRANSLATE_NOOP("Shell", "Step back, even at a question"),
                  .keys = "Left",
                  .repeats = true},
-                [this] { goBack(Walk::Stride::Step); });
+                [this] { press(CourseKey::StepBack); });
     actions.add({.id = "run.toViolation",
                  .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to the next property violation"),
@@ -181,8 +183,9 @@ std::optional<StepSize> RunActions::engineSize() const {
     return std::nullopt;
 }
 
+// One press too many must not take the last page of a path away.
 bool RunActions::mayContinue() const {
-    return std::ranges::all_of(m_gates, [](const auto& gate) { return gate(); });
+    return !m_shell.mode.layout().pathEnd && (!m_studentMayContinue || m_studentMayContinue());
 }
 
 bool RunActions::playsToCaptions() const {
@@ -199,17 +202,23 @@ bool RunActions::skipsLastMotion() const {
 }
 
 // A lecture's captions are its questions and results. Any other size that the user has chosen is meant for every key.
-bool RunActions::walks(bool (Walk::*move)(Walk::Stride), Walk::Stride stride) {
-    if (m_size != Step::Normal) stride = m_size == Step::Beat ? Walk::Stride::ToStop : Walk::Stride::Step;
-    return std::ranges::any_of(m_walks, [move, stride](Walk* walk) { return (walk->*move)(stride); });
+bool RunActions::leads(CourseKey key) {
+    const bool goesBack = key == CourseKey::Back || key == CourseKey::StepBack;
+    if (m_size == Step::Beat) key = goesBack ? CourseKey::Back : CourseKey::Next;
+    else if (m_size != Step::Normal) key = goesBack ? CourseKey::StepBack : CourseKey::Step;
+    return m_course.press(key) || m_questions.press(key);
+}
+
+void RunActions::press(CourseKey key) {
+    if (key == CourseKey::Back || key == CourseKey::StepBack) goBack(key);
+    else if (key == CourseKey::Step) stepForward();
+    else if (mayContinue()) goOn();
 }
 
 void RunActions::goOn() {
-    if (skipsLastMotion()) return;
-    if (m_sequel && m_sequel()) return;
-    if (walks(&Walk::goOn, Walk::Stride::ToStop)) return;
+    if (skipsLastMotion() || leads(CourseKey::Next)) return;
     if (isAtEndOfDetour(m_shell)) {
-        if (!m_shell.bench.feed.waits()) m_shell.actions.action("branch.back").trigger();
+        if (!m_shell.bench.feed.waits()) emit detourEnded();
         return;
     }
     // The engine may have reached the caption before the window shows it, so a skip names its target.
@@ -224,19 +233,18 @@ void RunActions::goOn() {
 
 void RunActions::stepForward() {
     if (skipsLastMotion() || !mayContinue()) return;
-    if (m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
     if (playsToCaptions()) return goOn();
     // Away from the class, Right steps on beyond the last answer of a run.
-    const bool leadsOn = m_shell.mode.layout().isPresenting() || m_size == Step::Beat;
-    if (leadsOn && walks(&Walk::goOn, Walk::Stride::Step)) return;
+    const bool leadsOn = m_shell.mode.layout().isPresenting() || m_shell.mode.layout().isQuiet || m_size == Step::Beat;
+    if (leadsOn && leads(CourseKey::Step)) return;
     if (const std::optional<StepSize> size = engineSize()) m_shell.bench.client.stepForward(*size);
     else m_shell.bench.client.nextBeat(true);
 }
 
-void RunActions::goBack(Walk::Stride stride) {
+void RunActions::goBack(CourseKey key) {
     LabClient& client = m_shell.bench.client;
     if (isOnDetour(m_shell)) return stepBackOnDetour(m_shell);
-    if (walks(&Walk::goBack, stride)) return;
+    if (leads(key)) return;
     // Before its first caption, a lesson has no picture that a newcomer could read.
     const bool isAtFirst = m_shell.progress().beat <= 1 && !m_shell.progress().playing && !m_shell.bench.feed.waits();
     if (playsToCaptions() && isAtFirst) client.ask(SeekToCaption{1});

@@ -5,7 +5,7 @@
 #include "engine/runs/playback/pacing.h"
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/lab/step_subject.h"
-#include "ui/widgets/playback/walk.h"
+#include "ui/features/course/course.h"
 
 #include <QObject>
 
@@ -14,6 +14,8 @@
 
 namespace zab {
 
+class CourseLead;
+class QuestionWalk;
 class Shell;
 
 class RunActions : public QObject {
@@ -45,7 +47,7 @@ public:
         }
     }
 
-    explicit RunActions(Shell& shell);
+    RunActions(Shell& shell, CourseLead& course, QuestionWalk& questions);
 
     Step stepSize() const { return m_size; }
     /// Returns the engine's step size, or nothing when stepping by captions.
@@ -57,16 +59,18 @@ public:
     void setReadingPauses(bool on);
     /// "1×" is four events per second.
     QString speedText() const;
-    /// The run goes forward only if every gate returns true.
-    void addGate(std::function<bool()> gate) { m_gates.push_back(std::move(gate)); }
-    /// Next first calls `leave`, which returns true if the lesson is over and it has opened what follows.
-    void setSequel(std::function<bool()> leave) { m_sequel = std::move(leave); }
-    /// Next and Back ask each walk first. It must live as long as the window.
-    void addWalk(Walk& walk) { m_walks.push_back(&walk); }
-    /// What Next does once the gates have let it through.
+    /// The run goes forward only if this returns true. A student who is alone has to answer first.
+    void setStudentsCheck(std::function<bool()> mayContinue) { m_studentMayContinue = std::move(mayContinue); }
+    /// Does what the key does, including that check.
+    void press(CourseKey key);
+    /// Does what Next does, without that check.
     void goOn();
     /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
     bool playsToCaptions() const;
+
+signals:
+    /// The user has stepped out of a detour, and wants the lesson back.
+    void detourEnded();
 
 private:
     bool mayContinue() const;
@@ -75,18 +79,18 @@ private:
     void addStepSizes();
     void addSpeeds();
     void stepForward();
-    void goBack(Walk::Stride stride);
-    /// Returns whether a walk has taken the key.
-    bool walks(bool (Walk::*move)(Walk::Stride), Walk::Stride stride);
+    void goBack(CourseKey key);
+    /// Returns whether the course or the lecturer's questions have taken the key.
+    bool leads(CourseKey key);
     void changeSpeed(double factor);
 
     Shell& m_shell;
+    CourseLead& m_course;
+    QuestionWalk& m_questions;
     Step m_size = Step::Normal;
     Pacing m_pacing;
     bool m_readingPauses = true;
-    std::vector<std::function<bool()>> m_gates;
-    std::function<bool()> m_sequel;
-    std::vector<Walk*> m_walks;
+    std::function<bool()> m_studentMayContinue;
 };
 
 }  // namespace zab

@@ -29,19 +29,20 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .menu = {"plans", 1},
                        .isEnabled = [this] { return neighbor(-1) != nullptr; }},
                       [this] { openInPlan(*neighbor(-1)); });
-    shell.actions.add({.id = "study.progress",
-                       .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
-                       .menu = {"lessons", 31}},
-                      [this] {
-                          auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
-                          connect(map, &StudyMap::saveWanted, this,
-                                  [this] { m_shell.actions.action("study.save").trigger(); });
-                          connect(map, &StudyMap::problemWanted, this, [this](Skill skill) {
-                              m_shell.actions.action("problem." + std::string(skillId(skill))).trigger();
-                          });
-                          map->open();
-                      });
+    shell.actions.add(
+        {.id = "study.progress",
+         .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
+         .menu = {"lessons", 31}},
+        [this] {
+            auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
+            connect(map, &StudyMap::saveWanted, this, [this] { m_shell.actions.action("study.save").trigger(); });
+            connect(map, &StudyMap::problemWanted, this, [this](Skill skill) {
+                m_shell.actions.action("problem." + std::string(skillId(skill))).trigger();
+            });
+            connect(map, &StudyMap::lessonWanted, this, [this](const CourseLesson* lesson) { open(*lesson); });
+            map->open();
+        });
     addProgressFile(shell, study);
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         m_seenTexts.clear();

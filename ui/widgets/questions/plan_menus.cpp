@@ -61,8 +61,7 @@ std::vector<MenuEntry> PlanMenus::entriesOf(const Plan& plan) {
 
 void PlanMenus::open(const Plan& plan, const CourseLesson& lesson) {
     m_lessons.setPlan(plan.minutes > 0 ? &plan : nullptr);
-    if (plan.pathId) m_study.setOnUnlessChosen();
-    else m_study.setOn(plan.minutes == 0);
+    if (!plan.pathId) m_study.setOn(plan.minutes == 0);
     m_lessons.openInPlan(lesson);
 }
 

@@ -3,54 +3,77 @@
 
 #include "engine/core/base/shuffle.h"
 #include "ui/features/course/poll.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
-#include <QFileInfo>
 #include <QRandomGenerator>
 #include <QSettings>
 
 namespace zab {
 namespace {
 
-QString practiceKey(const char* name) { return QStringLiteral("practice/") + QLatin1String(name); }
-
 /// Each installation begins at a number of its own, and so does each draw if the settings cannot be written.
 Prng nextRandom() {
+    const QString key = QStringLiteral("practice/draw");
     QSettings settings;
-    const uint draw = settings.value(practiceKey("draw"), QRandomGenerator::global()->generate()).toUInt();
-    settings.setValue(practiceKey("draw"), draw + 1);
+    const uint draw = settings.value(key, QRandomGenerator::global()->generate()).toUInt();
+    settings.setValue(key, draw + 1);
     return Prng(draw);
 }
 
-template <class Kind>
-std::vector<Practice::Task> tasksOf(const std::vector<Kind>& all) {
-    return {all.begin(), all.end()};
+std::vector<CourseStop> stopsOfExercises(const std::vector<Exercise>& exercises) {
+    std::vector<CourseStop> stops;
+    stops.reserve(exercises.size());
+    for (const Exercise& exercise : exercises) stops.emplace_back(ProblemStop{exercise});
+    return stops;
 }
 
-std::vector<Practice::Task> dueTasks() {
-    std::vector<Practice::Task> tasks = tasksOf(dueExercises());
-    std::ranges::copy(StudyRecord::due(), std::back_inserter(tasks));
+std::vector<CourseStop> dueStops() {
+    std::vector<CourseStop> stops = stopsOfExercises(dueExercises());
+    std::ranges::copy(StudyRecord::due(), std::back_inserter(stops));
     Prng random = nextRandom();
-    shuffleWith(random, tasks);
-    return tasks;
+    shuffleWith(random, stops);
+    return stops;
+}
+
+/// A journal keeps neither the name of a problem's file nor its seed, so only the questions tell which one it is.
+bool asksAllOf(const Problem& problem, const Script& script) {
+    return !problem.questions.empty() && std::ranges::all_of(problem.questions, [&script](const Problem::Asked& asked) {
+        return std::ranges::any_of(script.statements, [&asked](const Statement& statement) {
+            const Say* said = textOf(statement);
+            return said && said->text == asked.text;
+        });
+    });
 }
 
 }  // namespace
 
 Practice::Practice(Shell& shell, LessonMenus& lessons, StudyMode& study, Poll& poll)
-    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study), m_poll(poll) {
+    : QObject(&shell),
+      m_shell(shell),
+      m_course(shell.part<CourseLead>()),
+      m_lessons(lessons),
+      m_study(study),
+      m_poll(poll) {
     shell.actions.addMenu({"problems", QT_TRANSLATE_NOOP("Shell", "Problems"), {"lessons", 30}});
     shell.actions.addMenu({"problems.retry", QT_TRANSLATE_NOOP("Shell", "Retry"), {"problems", 2}});
     addRounds();
     addProblems();
+    addHosts();
     connect(&shell.documents, &Documents::opened, this, [this](const QString& file) {
         if (file == m_file) return;
         m_poll.setProblem({});
         m_file.clear();
-        m_isInRound = false;
+        m_question = nullptr;
+    });
+    connect(&m_course, &CourseLead::ended, this, [this](const Course& course) {
+        const auto* last = course.stopAs<ProblemStop>();
+        if (course.kind != Course::Kind::Drill || !last) return;
+        const Exercise whole{last->exercise.skill};
+        beginDrill(m_shell.mode.state().hasClass() ? whole : taughtExercise(whole.skill).value_or(whole));
     });
 }
 
@@ -64,20 +87,22 @@ void Practice::addRounds() {
         [this] {
             Prng random = nextRandom();
             const std::vector<Exercise> round = roundOfExercises(random);
-            if (!round.empty()) return beginRound(tasksOf(round), {});
-            m_shell.actions.action(&StudyRecord::currentPath() == &firstHour() ? "path" : "path.second").trigger();
+            if (!round.empty()) return beginRound(stopsOfExercises(round), {});
+            emit pathWanted();
             m_shell.messages.confirm(tr("Problems come once you have learned their rules. Your path goes on here."));
         });
     actions.add(
         {.id = "study.review", .label = QT_TRANSLATE_NOOP("Shell", "Review what is due"), .menu = {"problems", 0}},
         [this] {
-            beginRound(dueTasks(), tr("No skill or question is due today. What you missed today is due tomorrow."));
+            beginRound(dueStops(), tr("No skill or question is due today. What you missed today is due tomorrow."));
         });
-    actions.add(
-        {.id = "study.retry",
-         .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"),
-         .menu = {"problems.retry", 0}},
-        [this] { beginRound(tasksOf(StudyRecord::wrong()), tr("You have no missed question from a lesson.")); });
+    actions.add({.id = "study.retry",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"),
+                 .menu = {"problems.retry", 0}},
+                [this] {
+                    const std::vector<StudyRecord::Item> missed = StudyRecord::wrong();
+                    beginRound({missed.begin(), missed.end()}, tr("You have no missed question from a lesson."));
+                });
 }
 
 void Practice::addProblems() {
@@ -88,20 +113,21 @@ void Practice::addProblems() {
                  .menu = {"problems", 1},
                  .isEnabled = [this] { return exerciseOfLesson().has_value(); }},
                 [this] {
+                    const Exercise exercise = exerciseOfLesson().value_or(Exercise());
                     const CourseLesson* next = m_lessons.following();
-                    const auto goOn = [this, next] { m_lessons.openInPlan(*next); };
-                    give({*exerciseOfLesson()}, next ? std::function<void()>(goOn) : nullptr);
+                    if (next) m_course.begin({Course::Kind::Lessons, {ProblemStop{exercise}, next}});
+                    else beginDrill(exercise);
                 });
     const auto label = [this] {
-        if (!isAtEnd() && m_then) return tr("Skip");
+        if (!isInDrill()) return tr("Skip");
         return m_shell.mode.layout().isSmall ? tr("Another") : tr("Another problem");
     };
-    const auto isOffered = [this] { return isShown() && !(isAtEnd() && m_then); };
+    const auto isOffered = [this] { return isShown() && m_course.shown() && (isInDrill() || !isAtEnd()); };
     actions.add({.id = "problem.skip",
                  .label = label,
                  .button = {.bar = ButtonPlace::Bar::Top, .isShown = isOffered, .leadsAway = true},
                  .isEnabled = isOffered},
-                [this] { openNext(); });
+                [this] { m_course.leaveStop(); });
     for (const Skill skill : allSkills())
         actions.add({.id = "problem." + std::string(skillId(skill)),
                      .label = [skill] { return skillName(skill); },
@@ -114,109 +140,84 @@ std::optional<Exercise> Practice::exerciseOfLesson() const {
     return lesson ? exerciseOf(*lesson) : std::nullopt;
 }
 
-// --- From one task to the next ---------------------------------------------------------------------------------------
+// --- Making courses --------------------------------------------------------------------------------------------------
 
 void Practice::open(const ProblemName& name) {
-    setSequel({});
-    m_study.setOnUnlessChosen();
-    show(name);
+    m_course.begin({Course::Kind::Drill, {ProblemStop{{name.skill}, problemOf(name, inPresentLanguage)}}});
 }
 
-void Practice::setSequel(std::function<void()> then) {
-    m_waiting.clear();
-    m_isInRound = false;
-    m_then = std::move(then);
-}
-
-void Practice::give(std::vector<Task> tasks, std::function<void()> then) {
-    setSequel(std::move(then));
-    m_waiting = std::move(tasks);
-    openNext();
-}
+void Practice::beginDrill(const Exercise& exercise) { m_course.begin({Course::Kind::Drill, {ProblemStop{exercise}}}); }
 
 // The path of one student says nothing about a class.
 void Practice::drill(Skill skill) {
-    if (!m_shell.mode.state().isPresenting()) m_study.setOnUnlessChosen();
-    if (const std::optional<Exercise> taught = m_study.isAlone() ? taughtExercise(skill) : Exercise{skill})
-        return give({*taught}, {});
+    const bool isForClass = m_shell.mode.state().hasClass();
+    if (const std::optional<Exercise> taught = isForClass ? Exercise{skill} : taughtExercise(skill))
+        return beginDrill(*taught);
     m_shell.messages.post({.owner = "practice",
                            .text = tr("Your path has not taught “%1” yet.").arg(skillName(skill)),
                            .until = UserMessage::Until::NextRun,
-                           .offers = {{tr("Try it anyway"), [this, skill] { give({Exercise{skill}}, {}); }}}});
+                           .offers = {{tr("Try it anyway"), [this, skill] { beginDrill({skill}); }}}});
 }
 
-void Practice::beginRound(std::vector<Task> tasks, const QString& ifNone) {
-    if (tasks.empty()) return m_shell.messages.confirm(ifNone);
-    tasks.resize(std::min(tasks.size(), kLongestRound));
-    setSequel([this] {
-        m_isInRound = false;
-        emit roundEnded();
-    });
-    m_study.setOn(true);
-    m_lessons.setPlan(nullptr);  // A question from a stop must not move the student's place on the path.
-    m_round = {tasks.size()};
-    m_isInRound = true;
-    m_waiting = std::move(tasks);
-    openNext();
+void Practice::beginRound(std::vector<CourseStop> stops, const QString& ifNone) {
+    if (stops.empty()) return m_shell.messages.confirm(ifNone);
+    stops.resize(std::min(stops.size(), kLongestRound));
+    m_course.begin({Course::Kind::Round, std::move(stops)});
 }
 
-void Practice::openNext() {
-    if (m_waiting.empty()) {
-        if (m_then) std::exchange(m_then, {})();
-        else if (const Problem* last = m_poll.problem()) {
-            const Exercise whole{last->name.skill};
-            give({m_study.isAlone() ? taughtExercise(whole.skill).value_or(whole) : whole}, {});
-        }
-        return;
-    }
-    const Task next = m_waiting.front();
-    m_waiting.erase(m_waiting.begin());
-    if (const auto* item = std::get_if<StudyRecord::Item>(&next)) {
-        m_round.questions.push_back(*item);
+// --- Opening stops ---------------------------------------------------------------------------------------------------
+
+void Practice::addHosts() {
+    const auto runOfProblem = [this](const Course& course) -> std::optional<RunAtStop> {
+        const std::optional<Problem>& own = std::get<ProblemStop>(course.stop()).problem;
+        if (!own || !hasProblem() || m_poll.problem()->name != own->name) return std::nullopt;
+        // A clicker's spare press must not take the answer off the wall, unless something is planned to follow.
+        return RunAtStop{.isAnswered = isAtEnd() && (course.kind != Course::Kind::Drill || m_study.isAlone())};
+    };
+    const auto adoptProblem = [this](const Course& course) {
+        const std::optional<Problem>& own = std::get<ProblemStop>(course.stop()).problem;
+        if (!own || !asksAllOf(*own, m_shell.bench.client.script())) return;
+        m_poll.setProblem(own);
+        m_file = m_shell.documents.name();
+        m_lessons.setPlan(course.path);
+    };
+    m_course.setHost<ProblemStop>(
+        {[this](Course& course) { openProblem(std::get<ProblemStop>(course.stops[course.place])); }, runOfProblem,
+         adoptProblem});
+
+    const auto adoptQuestion = [this](const Course& course) {
+        const auto [lesson, question] = std::get<StudyRecord::Item>(course.stop());
+        if (m_shell.bench.client.script().title != lesson->title) return;
         m_poll.setProblem({});
-        m_file = QFileInfo(item->lesson->path).fileName();
-        return m_study.study(*item->lesson, item->question);
-    }
-    Prng random = nextRandom();
-    const ProblemName name = nextProblem(std::get<Exercise>(next), random);
-    if (m_isInRound) {
-        m_round.before.try_emplace(name.skill, levelOf(name.skill));
-        m_round.problems.push_back(name);
-    }
-    show(name);
+        m_file = m_shell.documents.name();
+        m_study.repeat(m_question = question);
+    };
+    const auto openQuestion = [this, adoptQuestion](const Course& course) {
+        const auto [lesson, question] = std::get<StudyRecord::Item>(course.stop());
+        m_lessons.setPlan(nullptr);  // A question from a stop must not move the student's place on the path.
+        m_lessons.openInPlan(*lesson, question->place);
+        adoptQuestion(course);
+    };
+    const auto runOfQuestion = [this](const Course& course) -> std::optional<RunAtStop> {
+        if (m_question != std::get<StudyRecord::Item>(course.stop()).question || course.isOver) return std::nullopt;
+        return RunAtStop{.isAnswered = m_study.hasRepeated() || m_lessons.endedLesson()};
+    };
+    m_course.setHost<StudyRecord::Item>({openQuestion, runOfQuestion, adoptQuestion});
 }
 
-void Practice::show(const ProblemName& name) {
-    m_poll.setProblem(problemOf(name, inPresentLanguage));
-    Script script = scriptOfProblem(*m_poll.problem());
+// The same seed may give another problem in another release, so one whose script is gone is drawn anew.
+void Practice::openProblem(ProblemStop& stop) {
+    if (!stop.problem || stop.problem->text.empty()) {
+        Prng random = nextRandom();
+        stop.problem = problemOf(nextProblem(stop.exercise, random), inPresentLanguage);
+        stop.casesBefore = levelOf(stop.exercise.skill).casesInARow;
+    }
+    Script script = scriptOfProblem(*stop.problem);
+    m_poll.setProblem(stop.problem);
+    m_question = nullptr;
     m_file = QString::fromStdString(script.file);
-    QSettings settings;
-    settings.setValue(practiceKey("title"), QString::fromStdString(script.title));
-    settings.setValue(practiceKey("skill"), QString::fromUtf8(skillId(name.skill).data()));
-    settings.setValue(practiceKey("seed"), qlonglong{name.seed});
     m_shell.documents.open(std::move(script));
     m_shell.bench.client.ask(SeekToCaption{1});
-}
-
-std::optional<Skill> Practice::recognize(const Script& script) {
-    const QSettings settings;
-    const std::optional<Skill> skill = skillNamed(settings.value(practiceKey("skill")).toString().toStdString());
-    if (!skill || settings.value(practiceKey("title")).toString().toStdString() != script.title) return std::nullopt;
-    const std::int64_t seed = settings.value(practiceKey("seed")).toLongLong();
-    m_poll.setProblem(
-        problemOf({*skill, std::clamp<std::int64_t>(seed, 1, ProblemName::kMostSeed)}, inPresentLanguage));
-    m_file = m_shell.documents.name();
-    setSequel({});
-    m_study.setOnUnlessChosen();
-    return skill;
-}
-
-// A clicker's spare press must not take the answer off the wall, unless something is planned to follow.
-bool Practice::leaveEndedTask() {
-    const bool hasRepeated = m_isInRound && m_study.hasRepeated();
-    if (!hasRepeated && (!isAtEnd() || (!m_then && !m_study.isAlone()))) return false;
-    openNext();
-    return true;
 }
 
 // --- The open problem ------------------------------------------------------------------------------------------------
@@ -230,8 +231,6 @@ bool Practice::isAtEnd() const {
     return isShown() && progress.beat == progress.beats && !progress.playing && !progress.comparison;
 }
 
-QString Practice::placeText() const {
-    return m_isInRound ? tr("%1 of %2").arg(m_round.size - m_waiting.size()).arg(m_round.size) : QString();
-}
+bool Practice::isInDrill() const { return m_course.shown() && m_course.shown()->kind == Course::Kind::Drill; }
 
 }  // namespace zab

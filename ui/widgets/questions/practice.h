@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens problems and missed questions one after the other: on a path, in a round, or in the drill of one skill.
+// Makes the courses of problems and missed questions, which are rounds, reviews and drills, and opens their stops.
 #pragma once
 
-#include "ui/features/course/skills.h"
-#include "ui/features/course/study_record.h"
+#include "ui/features/course/course.h"
 
 #include <QObject>
 
-#include <functional>
-#include <variant>
-
 namespace zab {
 
+class CourseLead;
 class LessonMenus;
 class Poll;
 class Shell;
@@ -20,61 +17,39 @@ class StudyMode;
 class Practice : public QObject {
     Q_OBJECT
 public:
-    using Task = std::variant<Exercise, StudyRecord::Item>;
-    /// What a round has asked, and where its skills stood before it.
-    struct Round {
-        std::size_t size = 0;
-        std::vector<ProblemName> problems = {};
-        std::vector<StudyRecord::Item> questions = {};
-        std::map<Skill, SkillLevel> before = {};
-    };
-
     Practice(Shell& shell, LessonMenus& lessons, StudyMode& study, Poll& poll);
 
     /// Opens one problem. More of its skill can follow.
     void open(const ProblemName& name);
-    /// Gives the tasks in their order, and then calls `then`.
-    void give(std::vector<Task> tasks, std::function<void()> then);
-    /// A journal stores a problem as any other lesson. Returns its skill if it is the one that was opened last.
-    std::optional<Skill> recognize(const Script& script);
-    /// `then` follows the recognized problem.
-    void setSequel(std::function<void()> then);
-
     /// The document's lesson is a problem.
     bool hasProblem() const;
-    bool isInRound() const { return m_isInRound; }
-    /// Returns the round that is under way, or else the last one.
-    const Round& round() const { return m_round; }
-    /// Says how far a round has come. It is empty outside one.
-    QString placeText() const;
-    /// Opens what follows if the task is at its last answer. Returns whether it did.
-    bool leaveEndedTask();
 
 signals:
-    void roundEnded();
+    /// Practice has nothing to ask before the student's path has taught it.
+    void pathWanted();
 
 private:
     void addRounds();
     void addProblems();
+    void addHosts();
     std::optional<Exercise> exerciseOfLesson() const;
     void drill(Skill skill);
-    /// Without any task, this only says `ifNone`.
-    void beginRound(std::vector<Task> tasks, const QString& ifNone);
-    void openNext();
-    void show(const ProblemName& name);
+    void beginDrill(const Exercise& exercise);
+    /// Without any stop, this only says `ifNone`.
+    void beginRound(std::vector<CourseStop> stops, const QString& ifNone);
+    void openProblem(ProblemStop& stop);
     bool isShown() const;
     bool isAtEnd() const;
+    bool isInDrill() const;
 
     Shell& m_shell;
+    CourseLead& m_course;
     LessonMenus& m_lessons;
     StudyMode& m_study;
     Poll& m_poll;
-    QString m_file;  ///< This is the name of the task's document.
-
-    std::vector<Task> m_waiting;
-    std::function<void()> m_then;  ///< Without it, another problem of the same skill follows.
-    Round m_round;
-    bool m_isInRound = false;
+    /// This is the missed question for which the document's lesson was opened.
+    const CourseLesson::Asked* m_question = nullptr;
+    QString m_file;  ///< This is the name of the document that has the problem or that question.
 };
 
 }  // namespace zab

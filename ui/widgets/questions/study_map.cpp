@@ -142,7 +142,8 @@ QWidget* StudyMap::makeMap(const Appearance& appearance) {
         grid->addWidget(tile, lesson.topic, ++column);
         connect(tile, &QAbstractButton::clicked, this, [this, &lesson] {
             accept();
-            m_study.study(lesson);
+            m_study.setOn(true);
+            emit lessonWanted(&lesson);
         });
     }
     for (const Skill skill : allSkills()) {
@@ -152,7 +153,6 @@ QWidget* StudyMap::makeMap(const Appearance& appearance) {
         heads.at(static_cast<std::size_t>(topicOf(skill)))->addWidget(button);
         connect(button, &QPushButton::clicked, this, [this, skill] {
             accept();
-            m_study.setOn(true);
             emit problemWanted(skill);
         });
     }

@@ -21,6 +21,7 @@ public:
     StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window);
 
 signals:
+    void lessonWanted(const zab::CourseLesson* lesson);
     void problemWanted(zab::Skill skill);
     void saveWanted();
 

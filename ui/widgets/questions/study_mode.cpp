@@ -39,7 +39,7 @@ StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell)
                           m_attempt.hinted = true;
                           m_shell.refresh();
                       });
-    shell.part<RunActions>().addGate([this] { return mayContinue(); });
+    shell.part<RunActions>().setStudentsCheck([this] { return mayContinue(); });
     connect(&poll, &Poll::changed, this, &StudyMode::followPoll);
     connect(&shell.documents, &Documents::opened, this, [this] {
         m_spent.clear();
@@ -58,7 +58,7 @@ bool StudyMode::isAlone() const { return m_shell.mode.state().studies(); }
 
 void StudyMode::setOn(bool on) { m_shell.mode.set(&WindowState::wantsToStudy, on); }
 
-void StudyMode::setOnUnlessChosen() { setOn(QSettings().value(studiesAloneKey(), true).toBool()); }
+bool StudyMode::wasTurnedOff() { return !QSettings().value(studiesAloneKey(), true).toBool(); }
 
 void StudyMode::followPoll() {
     if (m_poll.question() && m_poll.round() != m_attempt.round) m_attempt = {m_poll.round()};
@@ -144,13 +144,6 @@ QString StudyMode::words() const {
     if (m_attempt.hinted) return tr("Hint: %1").arg(help);
     return m_attempt.reminded ? tr("Choose an answer first. You learn more by guessing than by just watching.")
                               : QString();
-}
-
-void StudyMode::study(const CourseLesson& lesson, const CourseLesson::Asked* question) {
-    setOn(true);
-    if (!m_shell.documents.open(lesson.path)) return;
-    m_repeated = question;
-    m_shell.bench.client.ask(SeekToCaption{question ? question->place : 1});
 }
 
 }  // namespace zab

@@ -22,8 +22,8 @@ public:
     /// Whether study mode is on and no class is watching.
     bool isAlone() const;
     void setOn(bool on);
-    /// Turns study mode on, unless the user has turned it off before.
-    void setOnUnlessChosen();
+    /// The user has chosen not to study alone, which is more than never having turned it on.
+    static bool wasTurnedOff();
     void choose(std::size_t option);
     /// Whether a student who chooses this option first is told so, and gets the hint.
     bool leadsToSecondTry(std::size_t option) const;
@@ -37,8 +37,9 @@ public:
     bool hasRepeated() const;
     /// A hint or a reminder at the present question; usually nothing.
     QString words() const;
-    /// Turns study mode on, and opens the lesson at its first caption or at `question`.
-    void study(const CourseLesson& lesson, const CourseLesson::Asked* question = nullptr);
+    /// The student has asked for this question of the open lesson, so their answer counts even if it is not the day's
+    /// first.
+    void repeat(const CourseLesson::Asked* question) { m_repeated = question; }
 
 signals:
     /// Answers or finished lessons were saved or deleted.

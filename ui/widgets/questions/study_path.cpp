@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/study_path.h"
 
-#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/practice.h"
 #include "ui/widgets/questions/study_mode.h"
@@ -10,7 +10,12 @@
 namespace zab {
 
 StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Practice& practice)
-    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study), m_practice(practice) {
+    : QObject(&shell),
+      m_shell(shell),
+      m_course(shell.part<CourseLead>()),
+      m_lessons(lessons),
+      m_study(study),
+      m_practice(practice) {
     shell.actions.add({.id = "path",
                        .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
@@ -22,12 +27,13 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Pract
                            "Shell", "Starts or continues the path through ZAB, elections, real commands, and CAP"),
                        .menu = {"lessons.start", 1}},
                       [this] { resume(secondHour()); });
-    shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
-    // One press too many must not take the last page away.
-    shell.part<RunActions>().addGate([&shell] { return !shell.mode.layout().pathEnd; });
+    m_course.setCourseOfLesson([this] { return courseFromEndedLesson(); });
+    m_course.setHost<const CourseLesson*>(
+        {[this](const Course& course) { m_lessons.openInPlan(*std::get<const CourseLesson*>(course.stop())); }});
+    connect(&m_course, &CourseLead::ended, this, &StudyPath::endCourse);
     connect(&shell.documents, &Documents::opened, this,
             [this] { m_hasTakenPath = StudyRecord::isFinished(firstHour()); });
-    connect(&practice, &Practice::roundEnded, this, [this] { showEnd(nullptr); });
+    connect(&practice, &Practice::pathWanted, this, [this] { resume(StudyRecord::currentPath()); });
     connect(&shell, &Shell::refreshed, this, &StudyPath::followRun);
 }
 
@@ -38,7 +44,6 @@ void StudyPath::resume(const Plan& path) {
 
 void StudyPath::open(const Plan& path, StudyRecord::Place place) {
     m_lessons.setPlan(&path);
-    m_study.setOnUnlessChosen();
     m_noted.reset();
     m_lessons.openInPlan(*path.stops().at(place.stop), place.caption);
 }
@@ -46,16 +51,10 @@ void StudyPath::open(const Plan& path, StudyRecord::Place place) {
 void StudyPath::rejoin() {
     const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
     if (!opened || !opened->script) return;
-    const std::optional<Skill> skill = m_practice.recognize(*opened->script);
     for (const Plan& path : coursePaths()) {
         const std::optional<StudyRecord::Place> place = StudyRecord::place(path);
-        if (!place || StudyRecord::isFinished(path)) continue;
-        const bool isItsProblem =
-            skill && std::ranges::count(exercisesAfter(path, place->stop), *skill, &Exercise::skill) > 0;
-        if (isItsProblem) m_practice.setSequel([this, &path, stop = place->stop] { leaveStop(path, stop); });
-        else if (courseLessonOf(opened->script->file) != path.stops()[place->stop]) continue;
-        m_lessons.setPlan(&path);
-        m_study.setOnUnlessChosen();
+        if (!place || StudyRecord::isFinished(path) || m_course.shown()) continue;
+        if (courseLessonOf(opened->script->file) == path.stops()[place->stop]) m_lessons.setPlan(&path);
     }
 }
 
@@ -80,12 +79,17 @@ void StudyPath::followRun() {
     const CourseLesson* lesson = told.script ? courseLessonOf(told.script->file) : nullptr;
     const bool isProblem = m_practice.hasProblem() && told.id == BranchInfo::kLesson;
     // The other lessons would otherwise bring all the controls at once.
-    const bool followsPath = lesson && told.id == BranchInfo::kLesson && m_hasTakenPath && m_study.isAlone();
-    m_shell.mode.set(&WindowState::isOnPath, stopOf(told) || isProblem || followsPath || m_practice.isInRound());
+    const bool followsPath =
+        lesson && told.id == BranchInfo::kLesson && m_hasTakenPath && !m_shell.mode.state().hasClass() &&
+        (m_shell.mode.state().wantsToStudy || !StudyMode::wasTurnedOff()) && !m_shell.mode.state().isRunOfGuide;
+    const Course* course = m_course.shown();
+    const bool isOnPath = stopOf(told) || isProblem || followsPath || (course && course->kind == Course::Kind::Round);
+    m_shell.mode.set(&WindowState::testsSelf, isOnPath || (course && course->gradesClicks()));
+    m_shell.mode.set(&WindowState::isOnPath, isOnPath);
     m_shell.mode.set(&WindowState::isProblem, isProblem);
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
-    m_shell.frame.setPlace(stop ? tr("%1 of %2").arg(*stop + 1).arg(m_lessons.path()->stops().size())
-                                : m_practice.placeText());
+    if (stop) m_shell.frame.setPlace(tr("%1 of %2").arg(*stop + 1).arg(m_lessons.path()->stops().size()));
+    else m_shell.frame.setPlace(course ? placeText(*course) : QString());
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
     if (std::exchange(m_noted, place) == place) return;
@@ -101,30 +105,25 @@ void StudyPath::followRun() {
 }
 
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.
-bool StudyPath::leaveEndedLesson() {
-    if (m_shell.bench.feed.waits()) return false;
-    if (m_practice.leaveEndedTask()) return true;
-    if (!m_lessons.endedLesson()) return false;
-    if (m_shell.mode.state().isPresenting() && !m_lessons.plan()) return false;
-    if (m_shell.mode.state().isRunOfGuide) return false;
-    if (const std::optional<std::size_t> stop = shownStop()) {
-        const Plan& path = *m_lessons.path();
-        const std::vector<Exercise> exercises =
-            m_study.isAlone() ? exercisesAfter(path, *stop) : std::vector<Exercise>();
-        m_practice.give({exercises.begin(), exercises.end()}, [this, &path, stop] { leaveStop(path, *stop); });
-        return true;
-    }
-    const CourseLesson* next = m_lessons.following();
-    if (next) m_lessons.openInPlan(*next);
-    else if (m_study.isAlone()) m_shell.actions.action("home").trigger();
-    return next || m_shell.mode.state().isHome;
+std::optional<Course> StudyPath::courseFromEndedLesson() const {
+    const WindowState& state = m_shell.mode.state();
+    const CourseLesson* ended = m_lessons.endedLesson();
+    if (!ended || m_shell.bench.feed.waits() || state.isRunOfGuide) return std::nullopt;
+    if (state.isPresenting() && !m_lessons.plan()) return std::nullopt;
+    Course course{Course::Kind::Lessons, {ended}};
+    const std::optional<std::size_t> stop = shownStop();
+    if (stop) course.path = m_lessons.path();
+    if (stop && m_study.isAlone())
+        for (const Exercise& exercise : exercisesAfter(*course.path, *stop))
+            course.stops.emplace_back(ProblemStop{exercise});
+    if (const CourseLesson* next = m_lessons.following()) course.stops.emplace_back(next);
+    else if (!stop && !m_study.isAlone()) return std::nullopt;
+    return course;
 }
 
-void StudyPath::leaveStop(const Plan& path, std::size_t stop) {
-    const std::vector<const CourseLesson*> stops = path.stops();
-    if (stop + 1 < stops.size()) return m_lessons.openInPlan(*stops[stop + 1]);
-    StudyRecord::notePlace(path, {stops.size()});
-    showEnd(&path);
+void StudyPath::endCourse(const Course& course) {
+    if (course.path) StudyRecord::notePlace(*course.path, {course.path->stops().size()});
+    if (course.path || course.kind == Course::Kind::Round) showEnd(course.path);
 }
 
 void StudyPath::showEnd(const Plan* path) {

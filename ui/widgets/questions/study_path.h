@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Leads a newcomer through the first and the second hour, and remembers the place in each. At the end of any lesson, it
-// lets Next open what follows.
+// makes the course that leads to the next one.
 #pragma once
 
-#include "ui/features/course/study_record.h"
+#include "ui/features/course/course.h"
 
 #include <QObject>
 
 namespace zab {
 
+class CourseLead;
 class LessonMenus;
 class Practice;
 class Shell;
@@ -35,11 +36,12 @@ private:
     std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
     void rejoin();
     void followRun();
-    bool leaveEndedLesson();
-    void leaveStop(const Plan& path, std::size_t stop);
+    std::optional<Course> courseFromEndedLesson() const;
+    void endCourse(const Course& course);
     void showEnd(const Plan* path);
 
     Shell& m_shell;
+    CourseLead& m_course;
     LessonMenus& m_lessons;
     StudyMode& m_study;
     Practice& m_practice;

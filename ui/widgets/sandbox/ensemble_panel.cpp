@@ -140,10 +140,12 @@ void EnsemblePanel::makeForm() {
         const bool isExample = std::ranges::count(textbookExamples(), m_plan, &EnsembleExample::plan) > 0;
         if (m_plan.hasZxids() && !isExample) m_bench.client.post(KeepBranch{BranchInfo::kNone, {}, {}});
     });
-    connect(m_form, &EnsembleForm::rejected, this, [this] {
-        finish();
-        if (m_built && m_before.script) m_shell.documents.show(m_before, true);
-    });
+    connect(m_form, &EnsembleForm::rejected, this, &EnsemblePanel::cancel);
+}
+
+void EnsemblePanel::cancel() {
+    finish();
+    if (m_built && m_before.script) m_shell.documents.show(m_before, true);
 }
 
 /// A key that is held down must not pile up ensembles in the engine's queue.

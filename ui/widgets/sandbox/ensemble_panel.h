@@ -27,6 +27,8 @@ public:
     void begin();
     /// Opens the panel on the table of the shown ensemble.
     void reopenTable();
+    /// Closes the table, and returns to the run that was shown before it.
+    void cancel();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

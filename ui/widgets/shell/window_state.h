@@ -22,6 +22,7 @@ struct WindowState {
     bool isScreenPrivate = false;  ///< Only the lecturer sees the screen that this window is on.
     bool isBlank = false;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
+    bool testsSelf = false;     ///< The course is one for a single student, whatever that setting is.
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
@@ -46,8 +47,9 @@ struct WindowState {
     bool hasClassWindow() const { return (presents || hasPresenterView) && !classSize.isEmpty(); }
     /// The class is watching, either this window in full screen or the class window.
     bool isPresenting() const { return presents || hasClassWindow(); }
+    bool hasClass() const { return presents || hasPresenterView || hasPhones; }
     /// Studying alone is suspended in front of a class.
-    bool studies() const { return wantsToStudy && !presents && !hasPresenterView && !hasPhones; }
+    bool studies() const { return (wantsToStudy || testsSelf) && !hasClass(); }
     /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
     bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
     /// A lesson's motion leads to what a newcomer has to see, but a problem has given its verdict before it.

@@ -119,7 +119,7 @@ private slots:
             pageButton("guess0")->click();
             rest();
             QVERIFY2(progress().beat == 1 && progress().beats == 2 && !progress().asksLater, claim.id);
-            for (int steps = 0; steps < kMostSteps; ++steps) trigger("run.next");
+            for (int steps = 0; steps < kMostSteps && progress().beat < 2; ++steps) trigger("run.step");
             if (!caption().contains(truthSentence(claim.grade.value_or(ClaimGrade()).truth)))
                 problems << QStringLiteral("%1 has no verdict").arg(claim.id);
             for (const QString& words : evidenceOf(claim))
@@ -159,12 +159,12 @@ private slots:
         QVERIFY(!pageButton("guideShow")->isVisible());
         pageButton("guess0")->click();
         playTo(2);
-        QVERIFY2(caption().startsWith("Not quite. This claim is wrong. Write instead:"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("You chose “Right”. This claim is wrong. Examiners expect it"),
+                 qPrintable(caption()));
         QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "wrong");
         QVERIFY(message("guide").startsWith("S3 leads again"));
-        shell().messages.takeOffer("guide", 0);
-        rest();
-        QCOMPARE(m_page->chosen()->id, "uncommitted-cleared");
+        trigger("run.next");
+        QCOMPARE(part<GuideRun>().shown()->id, "uncommitted-cleared");
         QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "");
         m_page->open(&claim);
         QVERIFY(answer().contains("Your answer: Right") && list()->currentItem()->font(0).strikeOut());
@@ -182,7 +182,8 @@ private slots:
         begin();
         QVERIFY(part<ShareCodes>().open(code));
         rest();
-        QVERIFY2(caption().startsWith("This claim is wrong. Write instead:"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("This claim is wrong.") && caption().contains("Write instead:"),
+                 qPrintable(caption()));
     }
 
     void aStudentCanActOnTheEvidence() {
@@ -228,12 +229,10 @@ private slots:
             map->findChild<QLabel*>()->text().contains("study guide · Correct: 1. Incorrect: 2. Not asked yet: 47."));
         m_window->findChild<StudyMap*>()->reject();
         trigger("guide.retry");
-        QCOMPARE(m_page->chosen()->id, "read-local");
-        QVERIFY(!answer().contains("This claim is right."));
-        pageButton("guess0")->click();
-        playTo(2);
-        shell().messages.takeOffer("guide", 0);
-        QCOMPARE(m_page->chosen()->id, "vote-order");
+        QCOMPARE(part<GuideRun>().shown()->id, "read-local");
+        trigger("question.option1");
+        trigger("run.next");
+        QCOMPARE(part<GuideRun>().shown()->id, "vote-order");
         QCOMPARE(StudyRecord::countClaims(StudyRecord::Result::Wrong), 1);
     }
 
@@ -497,3 +496,4 @@ private:
 
 QTEST_MAIN(TestGuide)
 #include "tst_guide.moc"
+#include "ui/widgets/guide/guide_run.h"

@@ -8,6 +8,8 @@
 #include "ui/widgets/guide/guide_page.h"
 
 #include <QComboBox>
+#include <QLineEdit>
+#include <QPointer>
 #include <QSettings>
 #include <QTextBrowser>
 #include <QTreeWidget>
@@ -99,6 +101,35 @@ private slots:
         QVERIFY(!part<ShareCodes>().open("#guide=note&section=10"));
     }
 
+    void aClickerPagesThroughLargeCorrectionsAndLeavesThem() {
+        present();
+        part<GuidePage>().showCorrections();
+        const auto* page = corrections()->findChild<QTextBrowser*>();
+        QVERIFY(QFontInfo(page->document()->defaultFont()).pixelSize() >= shell().mode.layout().panelTextPixels);
+        const QPointer<CorrectionsDialog> dialog = corrections();
+        int pages = 0;
+        // A button may have the focus, and the clicker must work all the same.
+        for (; pages < 100 && dialog && dialog->isVisible(); ++pages)
+            QTest::keyClick(dialog->findChild<QAbstractButton*>("copyCorrections"), Qt::Key_PageDown);
+        QVERIFY(pages > 2 && pages < 100 && part<GuidePage>().isVisible());
+    }
+
+    void anotherRunClosesTheCorrections() {
+        part<GuidePage>().showCorrections();
+        openSection(2);
+        QVERIFY(!corrections());
+    }
+
+    void aSearchShowsAFaultyClaimOnlyWithItsVerdict() {
+        GuidePage& page = part<GuidePage>();
+        page.open();
+        page.findChild<QLineEdit*>()->setText("CAP fault tolerance");
+        const auto rows = page.findChild<QTreeWidget*>()->findItems("CAP stands for", Qt::MatchStartsWith);
+        QVERIFY(rows.size() == 1 && rows.front()->text(1) == "Half right");
+        page.open(guideEntryNamed("cap-letters"));
+        QCOMPARE(page.findChild<QLineEdit*>()->text(), "CAP fault tolerance");
+    }
+
     void theTourThatNobodyOpenedIsNotSavedWithALecture() {
         QVERIFY(shell().documents.openReadyLesson());
         trigger("home");
@@ -134,7 +165,7 @@ private slots:
         openSection(1);
         press(Qt::Key_PageDown);
         QVERIFY(isAtClaim(*claims[0]) && message("question").startsWith("Choose an answer first"));
-        for (const auto& [key, result] : {std::pair(Qt::Key_1, "You got it."), {Qt::Key_3, "Not quite."}}) {
+        for (const auto& [key, result] : {std::pair(Qt::Key_1, "You got it."), {Qt::Key_3, "You chose “Wrong”."}}) {
             press(key);
             QVERIFY2(caption().startsWith(result), qPrintable(caption()));
             press(Qt::Key_PageDown);

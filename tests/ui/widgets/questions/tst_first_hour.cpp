@@ -93,19 +93,17 @@ private slots:
             rest();
             clickText("Recover");
             QCOMPARE(state().isOnPath, number == 5);
-            QCOMPARE(action("study").isChecked(), number == 5);
+            QCOMPARE(state().studies(), number == 5);
         }
         press(Qt::Key_PageDown), press(Qt::Key_PageDown);
         QCOMPARE(StudyRecord::place(firstHour()).value_or(StudyRecord::Place()).caption, 2);
     }
 
-    void thePathStudiesAloneUnlessTheUserHasTurnedThatOff() {
+    void thePathGradesAClickAndChangesNoSetting() {
         beginPath();
-        QVERIFY(action("study").isChecked());
-        trigger("study");
-        dropWindow();
-        beginPath();
-        QVERIFY(!action("study").isChecked());
+        QVERIFY(state().studies() && !action("study").isChecked());
+        trigger("lesson.1");
+        QVERIFY(!state().studies());
     }
 
     void aTermSaysWhatItMeansToThePointerAndToTheKeyboard() {

@@ -345,12 +345,15 @@ private slots:
         beginAt("08-committed-survives.lab");
         goToProblem();
         const QString asked = caption();
+        const QByteArray courses = QByteArray::fromStdString(part<CourseLead>().text()).toPercentEncoding("/");
         m_window->documents().save(folder.filePath("saved"));
         rest();
         dropWindow();
         QFile saved(folder.filePath("saved")), journal(folder.filePath("left.lab"));
         QVERIFY(saved.open(QIODevice::ReadOnly) && journal.open(QIODevice::WriteOnly));
-        journal.write("# \n" + saved.readAll().replace("future 1\n", "future 1\n  bookmark 0s after 0\n"));
+        journal.write("# \n" + saved.readAll()
+                                   .replace("view \"", "view \"courses " + courses + ' ')
+                                   .replace("future 1\n", "future 1\n  bookmark 0s after 0\n"));
         journal.close();
         makeWindow();
         trigger("home");
@@ -391,3 +394,4 @@ private slots:
 
 QTEST_MAIN(TestPractice)
 #include "tst_practice.moc"
+#include "ui/widgets/playback/course_lead.h"

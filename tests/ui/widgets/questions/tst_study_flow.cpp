@@ -135,7 +135,8 @@ private slots:
     void whatWasWrongComesBackOnTheNextDayAndNotByReplaying() {
         const CourseLesson& first = courseLessons().front();
         for (const int wrong : {0, -1}) {
-            study().study(first);
+            study().setOn(true);
+            trigger("lesson.1");
             answerAll(wrong);
             QVERIFY(StudyRecord::wrong().size() == 1 && StudyRecord::due().empty());
         }

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A course is an ordered list of stops, the place in it, and the votes. It has no widgets, and one pure function says
+// what a key does in it.
+#pragma once
+
+#include "ui/features/course/skills.h"
+#include "ui/features/course/study_record.h"
+
+#include <map>
+#include <variant>
+
+namespace zab {
+
+/// The problem is drawn when the course comes to it, because it depends on the answers before it.
+struct ProblemStop {
+    Exercise exercise;
+    std::optional<Problem> problem = {};
+    int casesBefore = 0;  ///< The student had solved so many cases of its skill in a row.
+};
+
+/// A lesson, an entry of the study guide, a problem, or one question of a lesson.
+using CourseStop = std::variant<const CourseLesson*, const GuideEntry*, ProblemStop, StudyRecord::Item>;
+
+/// It stays the same in another language and another release, such as "guide/split-brain".
+QString idOf(const CourseStop& stop);
+
+struct StopVotes {
+    std::vector<int> counts = {};
+    bool isClosed = false;  ///< The class has seen the answer.
+    bool operator==(const StopVotes&) const = default;
+};
+
+/// A clicker sends Next and Back. The arrow keys take single steps, but they too lead from an answer to the next stop.
+enum class CourseKey : std::uint8_t { Next, Step, Back, StepBack };
+
+struct Course {
+    /// This says how the list was made, and so what follows its end.
+    enum class Kind : std::uint8_t {
+        Note,      ///< claims of the study note, for a class
+        SelfTest,  ///< entries of the study guide, beginning with one that the student has chosen there
+        Retry,     ///< claims that the student has missed
+        Round,     ///< a round of practice, or a review
+        Drill,     ///< one problem, after which comes another of its skill
+        Lessons,   ///< from the end of a lesson, through its problems, to the next lesson
+    };
+
+    Kind kind = Kind::Note;
+    std::vector<CourseStop> stops = {};
+    std::size_t place = 0;
+    const Plan* path = nullptr;  ///< The lessons are those of this hour.
+    std::map<QString, StopVotes> votes = {};
+    /// This key came before the engine had answered the one before.
+    std::optional<CourseKey> waitingKey = {};
+    bool isOver = false;
+
+    const CourseStop& stop() const { return stops.at(place); }
+    template <class Stop>
+    const Stop* stopAs() const {
+        return std::get_if<Stop>(&stop());
+    }
+    /// A side trip does not end such a course. Any other is made again wherever it is needed.
+    bool outlastsSideTrips() const { return kind != Kind::Drill && kind != Kind::Lessons; }
+    /// A click on an option is the student's own answer, unless a class is watching.
+    bool gradesClicks() const { return kind != Kind::Note && (kind != Kind::Lessons || path); }
+};
+
+/// How the run of the present stop stands.
+struct RunAtStop {
+    /// One press plays from the question to the answer. Otherwise, the run has captions of its own in between.
+    bool playsToAnswer = false;
+    bool isLate = false;  ///< The engine has not answered the last request, so the rest is out of date.
+    bool isPlaying = false;
+    bool isAtQuestion = false;
+    bool isAnswered = false;
+    bool isWhatIf = false;  ///< The user has acted, so this is not the prepared run.
+    bool awaitsResult = false;
+};
+
+enum class CourseRequest : std::uint8_t {
+    Nothing,
+    OrdinaryStep,
+    OpenStop,
+    OpenAtAnswer,
+    PlayToAnswer,
+    SkipToAnswer,
+    BackToQuestion,
+    End,
+};
+
+struct CourseMove {
+    Course course;
+    CourseRequest request = CourseRequest::Nothing;
+};
+
+/// A key may move the place, but it never changes the stops or the votes.
+CourseMove afterKey(Course course, const RunAtStop& run, CourseKey key);
+/// Goes to the next stop, or to the end, whether the present one is answered or not.
+CourseMove afterLeavingStop(Course course);
+
+/// Returns "Watchers · 7 of 9" or "3 of 10", or an empty string if the course has no place worth telling.
+QString placeText(const Course& course);
+
+}  // namespace zab

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/playback/course_lead.h"
+
+#include "ui/features/course/course_text.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+QString labelOfWayBack(const Course* course) {
+    if (!course || course->kind == Course::Kind::Note) return CourseLead::tr("Back to the note");
+    return course->kind == Course::Kind::Round ? CourseLead::tr("Back to the round")
+                                               : CourseLead::tr("Back to the claims");
+}
+
+}  // namespace
+
+CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
+    // A phone's top bar has no room for it, but its menu has.
+    const auto isOffered = [this] {
+        return isOnSideTrip() && !m_shell.mode.layout().home && !m_shell.mode.layout().isSmall;
+    };
+    shell.actions.add({.id = "course.resume",
+                       .label = [this] { return labelOfWayBack(kept()); },
+                       .tip = [this] { return m_kept ? placeText(*m_kept) : QString(); },
+                       .keys = "Shift+Home",
+                       .menu = {"lessons", 40},
+                       .button = {.bar = ButtonPlace::Bar::Top, .isShown = isOffered, .leadsAway = true},
+                       .isEnabled = [this] { return isOnSideTrip(); }},
+                      [this] { resume(); });
+    // The connection is queued, so that every feature has seen the batch before the key acts on it.
+    connect(&shell, &Shell::refreshed, this, &CourseLead::releaseKey, Qt::QueuedConnection);
+}
+
+std::optional<RunAtStop> CourseLead::runOf(const Course& course) const {
+    const StopHost& host = hostOf(course);
+    std::optional<RunAtStop> run = host.runOf ? host.runOf(course) : std::nullopt;
+    if (!run) return std::nullopt;
+    const Progress& progress = m_shell.progress();
+    run->isPlaying = progress.playing;
+    run->awaitsResult = progress.awaitsVerdict;
+    // While the run plays, the window nearly always waits for the engine.
+    run->isLate = m_shell.isOpening() || (m_shell.bench.feed.waits() && !progress.playing);
+    return run;
+}
+
+const Course* CourseLead::shown() const {
+    for (const std::optional<Course>* course : {&m_passing, &m_kept})
+        if (*course && runOf(**course)) return &**course;
+    return nullptr;
+}
+
+bool CourseLead::isOnSideTrip() const {
+    return m_kept && !m_kept->isOver && !placeText(*m_kept).isEmpty() && shown() != kept();
+}
+
+Course& CourseLead::hold(Course course) {
+    if (!course.outlastsSideTrips()) return m_passing.emplace(std::move(course));
+    m_passing.reset();
+    return m_kept.emplace(std::move(course));
+}
+
+void CourseLead::join(Course course) {
+    const auto hasVotes = [](const auto& stop) { return std::ranges::any_of(stop.second.counts, std::identity()); };
+    if (m_kept) std::ranges::copy_if(m_kept->votes, std::inserter(course.votes, course.votes.end()), hasVotes);
+    hold(std::move(course));
+}
+
+void CourseLead::begin(Course course) {
+    const bool isKept = course.outlastsSideTrips();
+    join(std::move(course));
+    carryOut({*(isKept ? m_kept : m_passing), CourseRequest::OpenStop});
+}
+
+bool CourseLead::press(CourseKey key) {
+    CourseMove move{{}, CourseRequest::OrdinaryStep};
+    if (const Course* course = shown()) move = afterKey(*course, runOf(*course).value_or(RunAtStop()), key);
+    else if (std::optional<Course> made = m_courseOfLesson ? m_courseOfLesson() : std::nullopt)
+        move = afterKey(std::move(*made), {.isAnswered = true}, key);
+    if (move.request == CourseRequest::OrdinaryStep) return false;
+    carryOut(std::move(move));
+    return true;
+}
+
+void CourseLead::leaveStop() {
+    if (const Course* course = shown()) carryOut(afterLeavingStop(*course));
+}
+
+void CourseLead::resume() {
+    if (!m_kept) return;
+    const auto* task = m_kept->stopAs<ProblemStop>();
+    const bool isDone = task && task->problem && StudyRecord::isAnswered(task->problem->name);
+    carryOut(isDone ? afterLeavingStop(*m_kept) : CourseMove{*m_kept, CourseRequest::OpenStop});
+}
+
+void CourseLead::carryOut(CourseMove move) {
+    using enum CourseRequest;
+    Course& course = hold(std::move(move.course));
+    const StopHost& host = hostOf(course);
+    LabClient& client = m_shell.bench.client;
+    if (move.request == OpenStop || move.request == OpenAtAnswer) host.open(course);
+    if (move.request == OpenAtAnswer || move.request == SkipToAnswer) client.ask(SeekToCaption{host.captions().second});
+    if (move.request == BackToQuestion) client.ask(SeekToCaption{host.captions().first});
+    if (move.request == PlayToAnswer) client.ask(Play{true});
+    // What follows the end may begin another course in this one's place.
+    if (move.request == End) emit ended(Course(course));
+}
+
+void CourseLead::releaseKey() {
+    for (std::optional<Course>* course : {&m_passing, &m_kept}) {
+        if (!*course || !(*course)->waitingKey) continue;
+        const std::optional<RunAtStop> run = runOf(**course);
+        if (run && run->isLate) continue;
+        const std::optional<CourseKey> key = std::exchange((*course)->waitingKey, std::nullopt);
+        if (run && key) emit keyReleased(*key);
+    }
+}
+
+void CourseLead::noteVotes(const StopVotes& votes) {
+    if (m_kept) m_kept->votes[idOf(m_kept->stop())] = votes;
+}
+
+std::string CourseLead::text() const {
+    std::vector<Course> courses;
+    if (m_kept) courses.push_back(*m_kept);
+    if (m_passing && runOf(*m_passing)) courses.push_back(*m_passing);
+    return courses.empty() ? std::string() : textOfCourses(courses).toStdString();
+}
+
+void CourseLead::restore(const std::string& text) {
+    for (Course& stored : coursesOfText(QByteArray::fromStdString(text))) {
+        const Course& course = hold(std::move(stored));
+        if (const auto& adopt = hostOf(course).adopt) adopt(course);
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Holds the course that the user is in, gives it the keys, and carries out what it asks for. A feature that can open
+// one kind of stop registers as its host.
+#pragma once
+
+#include "ui/features/course/course.h"
+
+#include <QObject>
+
+#include <array>
+#include <functional>
+
+namespace zab {
+
+class Shell;
+
+struct StopHost {
+    /// Opens the run of the present stop at its question. It may complete that stop, as by drawing its problem.
+    std::function<void(Course&)> open;
+    /// Returns nothing if the run on the screen is not that of the present stop, or a branch of it.
+    std::function<std::optional<RunAtStop>(const Course&)> runOf = {};
+    /// Is called instead of `open` if a journal has brought the run back.
+    std::function<void(const Course&)> adopt = {};
+    /// Returns the captions with the question and with the answer, if one press plays from one to the other.
+    std::function<std::pair<int, int>()> captions = {};
+};
+
+class CourseLead : public QObject {
+    Q_OBJECT
+public:
+    explicit CourseLead(Shell& shell);
+
+    template <class Stop>
+    void setHost(StopHost host) {
+        m_hosts.at(CourseStop(std::in_place_type<Stop>).index()) = std::move(host);
+    }
+    /// Outside any course, a key asks `make` for one that begins at the end of the shown lesson.
+    void setCourseOfLesson(std::function<std::optional<Course>()> make) { m_courseOfLesson = std::move(make); }
+
+    /// Opens the course at its place. The votes on a stop are kept from one course to the next.
+    void begin(Course course);
+    /// Does the same for a course whose stop is already on the screen.
+    void join(Course course);
+    /// Returns false if an ordinary step is due.
+    bool press(CourseKey key);
+    void leaveStop();
+    /// Returns from a side trip.
+    void resume();
+    void noteVotes(const StopVotes& votes);
+
+    /// Returns the course whose stop is on the screen, or nullptr.
+    const Course* shown() const;
+    /// Returns the last course that outlasts side trips, or nullptr.
+    const Course* kept() const { return m_kept ? &*m_kept : nullptr; }
+    bool isOnSideTrip() const;
+
+    std::string text() const;
+    void restore(const std::string& text);
+
+signals:
+    /// Next was pressed at the answer of the last stop.
+    void ended(const zab::Course& course);
+    /// The engine has answered, so the key that has waited for that is to be pressed again.
+    void keyReleased(zab::CourseKey key);
+
+private:
+    const StopHost& hostOf(const Course& course) const { return m_hosts.at(course.stop().index()); }
+    std::optional<RunAtStop> runOf(const Course& course) const;
+    Course& hold(Course course);
+    void carryOut(CourseMove move);
+    void releaseKey();
+
+    Shell& m_shell;
+    std::array<StopHost, std::variant_size_v<CourseStop>> m_hosts;
+    std::function<std::optional<Course>()> m_courseOfLesson;
+    /// A passing course is a side trip too, so it leaves the kept one alone.
+    std::optional<Course> m_kept, m_passing;
+};
+
+}  // namespace zab
