@@ -44,7 +44,6 @@ public:
         while (goOn(false)) {}
         if (qEnvironmentVariableIsSet("ZAB_PICTURE"))
             m_computer.window().grab().save(qEnvironmentVariable("ZAB_PICTURE"));
-        reportLine("window", m_computer.front().metaObject()->className());
         reportLine("milliseconds", QString::number(clock::elapsed().count()));
         reportLine("digest", QString::number(m_screen.digest()));
     }
@@ -90,6 +89,7 @@ private:
         m_computer.pass(0);
         passFrames(gesture.waitMs);
         const bool hasRested = gesture.waitMs == Gesture::kUntilRest && waitForRest();
+        reportLine("window", m_computer.front().metaObject()->className());
         m_work.look(hasRested);
         m_files.look(hasRested);
         m_progress.look(hasRested);

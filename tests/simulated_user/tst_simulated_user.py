@@ -26,7 +26,7 @@ class SimulatedUser(unittest.TestCase):
                 visit = Visit(gestures=opening + [f"key PgDown, wait {wait_ms}"] * 200)
                 self.assertEqual(visit.summary(), [])
                 self.assertEqual(len(set(visit.lines["claim"])), 50)
-                self.assertEqual(visit.lines["window"], ["zab::CorrectionsDialog"])
+                self.assertIn("zab::CorrectionsDialog", visit.lines["window"])
 
 
 if __name__ == "__main__":

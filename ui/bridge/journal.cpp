@@ -109,7 +109,7 @@ QDateTime Journal::Orphan::writtenAt() const { return QFileInfo(stem + QLatin1St
 
 void Journal::Orphan::discard() const { removeJournal(stem); }
 
-std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) const {
+std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName, bool (*hasPlace)(const Document&)) const {
     std::vector<Orphan> found;
     for (const QFileInfo& info : QDir(m_folder).entryInfoList({QStringLiteral("*.lab")}, QDir::Files, QDir::Time)) {
         const QString stem = info.dir().filePath(info.completeBaseName());
@@ -125,7 +125,7 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) cons
         document->view = readJournalFile(stem, kViewEnding).toStdString();
         addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
         const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
-        if (std::ranges::any_of(document->futures, isWorth))
+        if ((hasPlace && hasPlace(*document)) || std::ranges::any_of(document->futures, isWorth))
             found.push_back({std::move(*document), path, QDateTime::fromMSecsSinceEpoch(file.value(1).toLongLong()),
                              stem, std::move(lock)});
         else removeJournal(stem);

@@ -51,7 +51,8 @@ public:
     void setView(const std::string& view);
 
     /// The newest first. Those in which nothing was done or played are taken away.
-    std::vector<Orphan> orphans(const std::string& draftName) const;
+    /// One in which nothing has happened is removed, unless `hasPlace` says that its user is somewhere in a course.
+    std::vector<Orphan> orphans(const std::string& draftName, bool (*hasPlace)(const Document&) = nullptr) const;
 
 private:
     struct Files;

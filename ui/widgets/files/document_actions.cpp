@@ -146,7 +146,8 @@ void DocumentActions::keepJournal(const QString& folder) {
                     m_bench.client.post(KeepJournal{write});
                 });  // The delay queues this request after the one that opens the document.
             });
-    m_orphans = m_journal->orphans(tr("Your lesson draft").toStdString());
+    const auto hasPlace = [](const Document& document) { return !parseView(document.view, 0).courses.empty(); };
+    m_orphans = m_journal->orphans(tr("Your lesson draft").toStdString(), hasPlace);
     offerOrphan();
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
     watchJournal(folder);

@@ -26,7 +26,7 @@ CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .label = [this] { return labelOfWayBack(kept()); },
                        .tip = [this] { return m_kept ? placeText(*m_kept) : QString(); },
                        .keys = "Shift+Home",
-                       .menu = {"lessons", 40},
+                       .menu = {"plans", 2},
                        .button = {.bar = ButtonPlace::Bar::Top, .isShown = isOffered, .leadsAway = true},
                        .isEnabled = [this] { return isOnSideTrip(); }},
                       [this] { resume(); });

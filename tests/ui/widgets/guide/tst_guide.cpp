@@ -338,7 +338,7 @@ private slots:
             pageButton("guess0")->click();
             rest();
             for (int steps = 0; steps < 6; ++steps) {
-                trigger("run.next");
+                trigger("run.step");
                 seen += labelsInView() + u'\n' + caption() + u'\n';
             }
         }

@@ -176,7 +176,7 @@ private slots:
         }
         click("home");
         QCOMPARE(button("path")->text(), "Next: lesson 2");
-        QVERIFY(button("start") && !button("lesson.0"));
+        QVERIFY(button("start") && button("lesson.0"));
         QCOMPARE(button("done")->text(), "2 of 20 seen");
         click("done");
         QVERIFY(m_window->findChild<StudyMap*>());

@@ -141,8 +141,7 @@ private slots:
     void aMissedClaimIsRetried() {
         StudyRecord::noteJudged(*guideEntryNamed("vote-order"), Truth::Wrong);
         trigger("guide.retry");
-        QVERIFY(part<GuidePage>().isVisible());
-        QCOMPARE(part<GuidePage>().chosen()->id, "vote-order");
+        QCOMPARE(idOf(part<CourseLead>().shown()->stop()), "guide/vote-order");
     }
 
     void eachLessonsActionOpensIt() {
@@ -160,3 +159,4 @@ private slots:
 
 QTEST_MAIN(TestHomeControls)
 #include "tst_home_controls.moc"
+#include "ui/widgets/playback/course_lead.h"

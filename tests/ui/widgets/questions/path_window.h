@@ -82,7 +82,7 @@ protected:
         return texts.values();
     }
     Qt::Key keyToGoOn() const {
-        const bool mustAnswer = poll().takesVotes() && action("study").isChecked() && !state().presents;
+        const bool mustAnswer = poll().takesVotes() && state().studies();
         return mustAnswer ? static_cast<Qt::Key>(Qt::Key_1 + poll().question()->right) : Qt::Key_Right;
     }
     /// Goes through the stop and leaves it with the keyboard alone, and looks at each caption.

@@ -32,16 +32,19 @@ class TestCourseFlow : public PathWindow {
         part<DocumentActions>().keepJournal(journal);
         rest();
     }
+    bool isInJournal(const QByteArray& text) const {
+        return std::ranges::any_of(QDir(m_journal->path()).entryInfoList(QDir::Files), [&text](const QFileInfo& one) {
+            QFile file(one.filePath());
+            return file.open(QIODevice::ReadOnly) && file.readAll().contains(text);
+        });
+    }
     /// Starts another window on what a killed one would have left.
     void killAndRecover() {
-        const QByteArray wanted = QByteArray::fromStdString(part<CourseLead>().text()).toPercentEncoding("/");
-        const auto hasWritten = [&] {
-            return std::ranges::any_of(QDir(m_journal->path()).entryInfoList(QDir::Files), [&](const QFileInfo& one) {
-                QFile file(one.filePath());
-                return file.open(QIODevice::ReadOnly) && file.readAll().contains(wanted);
-            });
-        };
-        QVERIFY(QTest::qWaitFor(hasWritten, tests::kHangMs));
+        QByteArray run;
+        shell().documents.fetchText([&run](const QByteArray& text) { run = text.mid(text.indexOf("\nfuture")); });
+        QVERIFY(QTest::qWaitFor([&run] { return !run.isEmpty(); }, tests::kHangMs));
+        const QByteArray place = QByteArray::fromStdString(part<CourseLead>().text()).toPercentEncoding("/");
+        QVERIFY(QTest::qWaitFor([&] { return isInJournal(place) && isInJournal(run); }, tests::kHangMs));
         auto left = std::make_unique<QTemporaryDir>();
         for (const QFileInfo& one : QDir(m_journal->path()).entryInfoList(QDir::Files))
             if (one.suffix() != "lock") QVERIFY(QFile::copy(one.filePath(), left->filePath(one.fileName())));

@@ -210,7 +210,7 @@ private slots:
         const QFETCH(bool, isHeldClick);
         beginPath();
         goTo("C2 tries to create");
-        if (!isAlone) trigger("study");
+        if (!isAlone) trigger("present");
         const int answer = progress().beat + 1;
         startSlowly(keyToGoOn());
         QCOMPARE(button("run.next")->text(), "Playing…");
