@@ -285,7 +285,7 @@ if(NOT ZAB_PURE_ENGINE)
     zab_group(zab_ui_core features COLD ui/words/* ui/features/course/* ui/features/files/* ui/features/plans/*
         ui/features/worksheet/*)
 
-    zab_library(zab_ui qt_header zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    zab_library(zab_ui qt_header zab_export Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
     target_link_libraries(zab_ui PRIVATE $<TARGET_NAME_IF_EXISTS:zab_screens>)
     zab_group(zab_ui phone_server COLD ui/features/phones/phone_server)  # its library includes the system's headers
     zab_group(zab_ui widgets COLD ui/features/phones/* ui/widgets/*)

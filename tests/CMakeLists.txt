@@ -220,7 +220,7 @@ endif()
 # The longest begin first, so that nobody waits for them alone at the end.
 foreach(long IN ITEMS tst_path_words tst_zab_tutorials tst_watcher tst_fa970200 tst_zab_test tst_assignments tst_java_assignments
         tst_submissions tst_data_dir tst_c357f677 tst_99cb5843 tst_4d606d23 tst_16d64c38 tst_78a8a5af tst_4b636281 tst_hunt_flow
-        tst_frame tst_zab tst_d437365c tst_format_3 tst_simulated_user tst_simulated_places)
+        tst_frame tst_zab tst_d437365c tst_format_3 tst_simulated_user tst_simulated_places tst_simulated_lectures)
     if(TARGET ${long})
         set_tests_properties(${long} PROPERTIES COST 100)
     endif()

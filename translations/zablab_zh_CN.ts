@@ -1548,6 +1548,22 @@
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>课程：%1</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <translation>第 %1 课：%2</translation>
+    </message>
+    <message>
+        <source>Not in this version of ZabLab: %1</source>
+        <translation>此版本的 ZabLab 中没有：%1</translation>
+    </message>
+    <message>
+        <source>Claim: %1</source>
+        <translation>说法：%1</translation>
+    </message>
 </context>
 <context>
     <name>DataDirectories</name>
@@ -5526,6 +5542,10 @@
         <source>%1&apos;s %2 has to go, but the leader has writes of epoch %3. So it sends SNAP instead.</source>
         <translation>%1 的 %2 确实要去掉，但 leader 已有 epoch %3 的写入，所以它改发 SNAP。</translation>
     </message>
+    <message>
+        <source>the options of a stop must belong to a question, be at least two, and have one that is marked &apos;right&apos;</source>
+        <translation>环节的选项必须属于一个问题，至少有两项，并且其中一项标有“right”</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6397,6 +6417,22 @@
     <message>
         <source>Name:</source>
         <translation>姓名：</translation>
+    </message>
+    <message>
+        <source>Answer key: do not distribute</source>
+        <translation>答案：请勿发给学生</translation>
+    </message>
+    <message>
+        <source>Questions about ZooKeeper</source>
+        <translation>ZooKeeper 练习题</translation>
+    </message>
+    <message>
+        <source>Your answer:</source>
+        <translation>你的答案：</translation>
+    </message>
+    <message>
+        <source>Is this claim right? “%1”</source>
+        <translation>这条说法对吗？“%1”</translation>
     </message>
 </context>
 <context>
@@ -8492,6 +8528,10 @@
     <message>
         <source>Examiners expect it, but it has an exception.</source>
         <translation>面试官通常认这个答案，但它有例外。</translation>
+    </message>
+    <message>
+        <source>Write instead: %1</source>
+        <translation>应改为：%1</translation>
     </message>
 </context>
 <context>
@@ -25576,10 +25616,6 @@ Screenshots: %1, saved in %2</source>
         <translation>生成练习题…</translation>
     </message>
     <message>
-        <source>Turns this run into a worksheet for students, with an answer key</source>
-        <translation>根据这次运行生成供学生填写的练习题，并附答案</translation>
-    </message>
-    <message>
         <source>Branches</source>
         <translation>分支</translation>
     </message>
@@ -26837,10 +26873,6 @@ Screenshots: %1, saved in %2</source>
         <translation>开始或继续学习 ZAB、选举、真实命令和 CAP</translation>
     </message>
     <message>
-        <source>Go to your first question</source>
-        <translation>转到你的第一个问题</translation>
-    </message>
-    <message>
         <source>Type your question…</source>
         <translation>输入你的问题…</translation>
     </message>
@@ -26883,26 +26915,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Click Play or Next to see what happens.</source>
         <translation>单击“播放”或“下一步”，看看会发生什么。</translation>
-    </message>
-    <message>
-        <source>Edit your lecture</source>
-        <translation>编辑讲课内容</translation>
-    </message>
-    <message>
-        <source>Reword this question…</source>
-        <translation>修改这个问题…</translation>
-    </message>
-    <message>
-        <source>Remove this question</source>
-        <translation>删除这个问题</translation>
-    </message>
-    <message>
-        <source>Move this example up</source>
-        <translation>上移这个例子</translation>
-    </message>
-    <message>
-        <source>Move this example down</source>
-        <translation>下移这个例子</translation>
     </message>
     <message>
         <source>Delete this example</source>
@@ -26999,6 +27011,50 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Asks the core interview questions, and hides each answer until you ask</source>
         <translation>逐题提问核心面试题，答案先隐藏起来</translation>
+    </message>
+    <message>
+        <source>Turns this run or lecture into a worksheet for students, with an answer key</source>
+        <translation>把这次运行或整堂课生成练习题，并附上答案</translation>
+    </message>
+    <message>
+        <source>Show the outline</source>
+        <translation>显示提纲</translation>
+    </message>
+    <message>
+        <source>Add lessons or claims…</source>
+        <translation>添加课程或说法…</translation>
+    </message>
+    <message>
+        <source>Puts built-in lessons, or claims of the study note, into your lecture</source>
+        <translation>把内置课程或学习笔记中的说法加入讲课内容</translation>
+    </message>
+    <message>
+        <source>Edit, move, or delete</source>
+        <translation>修改、移动或删除</translation>
+    </message>
+    <message>
+        <source>Edit text, options, or note…</source>
+        <translation>修改文字、选项或备注…</translation>
+    </message>
+    <message>
+        <source>Remove from the lecture</source>
+        <translation>从讲课内容中移除</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Your lecture</source>
+        <translation>讲课内容</translation>
+    </message>
+    <message>
+        <source>Go to the start of your lecture</source>
+        <translation>转到讲课的开头</translation>
     </message>
 </context>
 <context>
@@ -37263,12 +37319,6 @@ but timeouts still run in real time (default: real)</source>
         <translation>按该 ZooKeeper 版本的方式应答，包括其缺陷（3.8.0 至 3.8.6）</translation>
     </message>
     <message>
-        <source>Writes a worksheet for students: the steps of the run, blanks for votes,
-zxids, and ACKs, and the lesson&apos;s questions.</source>
-        <translation>生成给学生的练习：运行的各个步骤，选票、zxid 和 ACK 的填空，
-以及课程中的问题。</translation>
-    </message>
-    <message>
         <source>The file to write. Its name must end in .pdf or .html</source>
         <translation>要写入的文件。文件名必须以 .pdf 或 .html 结尾</translation>
     </message>
@@ -38029,6 +38079,14 @@ See docs/testing-programs.md for more.</source>
 (default: UTF-8, or what a byte order mark says)</source>
         <translation>按此编码读取输入，例如 gbk 或 windows-1252
 （默认：UTF-8，或以字节顺序标记为准）</translation>
+    </message>
+    <message>
+        <source>Writes a worksheet for students: the steps of the run, blanks for votes,
+zxids, and ACKs, and the lesson&apos;s questions. For a lecture, it has the
+lecture&apos;s questions instead, unless --branch is given.</source>
+        <translation>生成给学生的练习题：运行的各个步骤，选票、zxid 和 ACK 的填空，
+以及课程中的问题。如果文档是备好的一堂课，则改为列出
+这堂课的问题，除非指定了 --branch。</translation>
     </message>
 </context>
 <context>
@@ -38940,6 +38998,10 @@ See docs/testing-programs.md for more.</source>
     <message>
         <source>Back to the claims</source>
         <translation>回到说法</translation>
+    </message>
+    <message>
+        <source>Back to your lecture</source>
+        <translation>回到讲课</translation>
     </message>
 </context>
 <context>
@@ -40219,10 +40281,6 @@ See docs/testing-programs.md for more.</source>
         <translation>单击“下一步”或“播放”查看结果。</translation>
     </message>
     <message>
-        <source>Write instead: %1</source>
-        <translation>应改为：%1</translation>
-    </message>
-    <message>
         <source>Your answer counts too.</source>
         <translation>你的答案也算对。</translation>
     </message>
@@ -40522,26 +40580,53 @@ See docs/testing-programs.md for more.</source>
     </message>
 </context>
 <context>
+    <name>zab::LectureLead</name>
+    <message>
+        <source>That was the end of the lecture.</source>
+        <translation>这堂课到这里就讲完了。</translation>
+    </message>
+    <message>
+        <source>This document contains your lecture. Click Next to go through it.</source>
+        <translation>这个文档里有你备好的课。单击“下一步”即可开始讲。</translation>
+    </message>
+    <message>
+        <source>Edit your lecture</source>
+        <translation>编辑讲课内容</translation>
+    </message>
+</context>
+<context>
     <name>zab::LectureList</name>
-    <message>
-        <source>Edit, move, or delete</source>
-        <translation>修改、移动或删除</translation>
-    </message>
-    <message>
-        <source>Your questions</source>
-        <translation>你的问题</translation>
-    </message>
-    <message>
-        <source>Example %1</source>
-        <translation>例 %1</translation>
-    </message>
-    <message>
-        <source>The question “%1” was removed.</source>
-        <translation>已删除问题“%1”。</translation>
-    </message>
     <message>
         <source>The example with “%1” was deleted.</source>
         <translation>已删除包含“%1”的例子。</translation>
+    </message>
+    <message>
+        <source>Your lecture</source>
+        <translation>讲课内容</translation>
+    </message>
+    <message>
+        <source>example %1</source>
+        <translation>例 %1</translation>
+    </message>
+    <message>
+        <source>%1 options</source>
+        <translation>%1 个选项</translation>
+    </message>
+    <message>
+        <source>note</source>
+        <translation>有备注</translation>
+    </message>
+    <message>
+        <source>Note for your presenter view:</source>
+        <translation>备注（只显示在演讲者视图中）：</translation>
+    </message>
+    <message>
+        <source>“%1” is now number %2.</source>
+        <translation>“%1”现在排第 %2。</translation>
+    </message>
+    <message>
+        <source>“%1” was removed.</source>
+        <translation>已移除“%1”。</translation>
     </message>
 </context>
 <context>
@@ -41736,6 +41821,10 @@ See docs/testing-programs.md for more.</source>
         <source>This question: %1</source>
         <translation>本题：%1</translation>
     </message>
+    <message>
+        <source>None. The lecture ends here.</source>
+        <translation>没有了，这堂课到此结束。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Presenting</name>
@@ -41934,16 +42023,45 @@ See docs/testing-programs.md for more.</source>
         <source>A question can have up to %1 characters.</source>
         <translation>问题最多可以有 %1 个字符。</translation>
     </message>
-</context>
-<context>
-    <name>zab::QuestionWalk</name>
     <message>
-        <source>This document contains your questions. Click Next to go through them.</source>
-        <translation>这个文档中有你自己的问题。用“下一步”可以逐个讲下去。</translation>
+        <source>For a vote, type two to four options:</source>
+        <translation>如需投票，请输入两到四个选项：</translation>
     </message>
     <message>
-        <source>That was the last question.</source>
-        <translation>这是最后一个问题。</translation>
+        <source>Note for your presenter view:</source>
+        <translation>备注（只显示在演讲者视图中）：</translation>
+    </message>
+    <message>
+        <source>Option %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>Correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>Option %1 is correct</source>
+        <translation>选项 %1 正确</translation>
+    </message>
+    <message>
+        <source>Type the question.</source>
+        <translation>请输入问题。</translation>
+    </message>
+    <message>
+        <source>A vote needs at least two options.</source>
+        <translation>投票至少需要两个选项。</translation>
+    </message>
+    <message>
+        <source>Two options are the same.</source>
+        <translation>有两个选项相同。</translation>
+    </message>
+    <message>
+        <source>An option can have up to %1 characters.</source>
+        <translation>每个选项最多 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>Mark the option that is correct.</source>
+        <translation>请标出正确的选项。</translation>
     </message>
 </context>
 <context>
@@ -43049,6 +43167,33 @@ See docs/testing-programs.md for more.</source>
     <message>
         <source>Latency to the other servers</source>
         <translation>到其他服务器的延迟</translation>
+    </message>
+</context>
+<context>
+    <name>zab::StopPicker</name>
+    <message>
+        <source>Add lessons or claims</source>
+        <translation>添加课程或说法</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>筛选</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Study note: %1</source>
+        <translation>学习笔记：%1</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>添加 %1 项</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "ui/drawing/theme/fonts.h"
 #include "ui/features/course/skills.h"
 #include "ui/features/export/problem_pages.h"
+#include "ui/features/export/worksheet_pages.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/features/worksheet/worksheet_file.h"
 #include "ui/words/text/engine_text.h"
@@ -51,7 +52,8 @@ const Syntax<WorksheetWords>& worksheetSyntax() {
         .usage = "zab worksheet FILE --out OUT [OPTION]...",
         .summary = QT_TRANSLATE_NOOP("zab",
                                      "Writes a worksheet for students: the steps of the run, blanks for votes,\n"
-                                     "zxids, and ACKs, and the lesson's questions."),
+                                     "zxids, and ACKs, and the lesson's questions. For a lecture, it has the\n"
+                                     "lecture's questions instead, unless --branch is given."),
         .options =
             {
                 {"--out", "OUT", QT_TRANSLATE_NOOP("zab", "The file to write. Its name must end in .pdf or .html"),
@@ -112,14 +114,20 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     QString problem;
     const WorksheetWords read = parseWorksheetWords(words, problem);
     const bool hasFile = problem.isEmpty() && read.skills.empty();
-    const std::optional<Script> script = hasFile ? readOneScript(read.file, read.branch, problem) : std::nullopt;
+    const std::optional<Document> document = hasFile ? readDocument(read.file, problem) : std::nullopt;
+    if (document && document->damage) problem = engineSentence(document->damage->phrase());
+    const bool isLecture = document && !read.branch && !document->outline.empty();
+    const bool isRun = document && !isLecture && problem.isEmpty();
+    const std::optional<Script> script = isRun ? oneScriptOf(*document, read.branch, problem) : std::nullopt;
     if (!problem.isEmpty()) return badInput(problem);
     const Worksheet sheet = script ? worksheetOf(*script) : Worksheet();
     const QString flaw = engineSentence(sheet.scenario.ensemble.myIds.in(sheet.problem));
     if (sheet.isBadInput) return badInput(flaw);
 
     if (!read.language.isEmpty()) texts.use(read.language);
-    const QString reason = script ? writeWorksheet(sheet, read.side, read.out) : writeProblemSheets(read);
+    QString reason;
+    if (isLecture) reason = writeWorksheet(finishSlices(lectureSheetInSlices(*document)), read.side, read.out);
+    else reason = script ? writeWorksheet(sheet, read.side, read.out) : writeProblemSheets(read);
     texts.use(Language::ofSystem());
     if (!reason.isEmpty())
         return badInput(

@@ -4,6 +4,7 @@
 #include "engine/core/platform/desktop.h"
 #include "tests/simulated_user/clock.h"
 #include "tests/simulated_user/computer.h"
+#include "tests/simulated_user/course_checks.h"
 #include "tests/simulated_user/file_checks.h"
 #include "tests/simulated_user/habits.h"
 #include "tests/simulated_user/hands.h"
@@ -54,6 +55,7 @@ private:
         m_work.watchNewWindow();
         m_files.watchNewWindow();
         m_progress.watchNewWindow();
+        m_course.watchNewWindow();
         Actions& actions = m_computer.shell().actions;
         QStringList known;
         for (const ActionSpec& spec : actions.specs()) {
@@ -90,9 +92,11 @@ private:
         passFrames(gesture.waitMs);
         const bool hasRested = gesture.waitMs == Gesture::kUntilRest && waitForRest();
         reportLine("window", m_computer.front().metaObject()->className());
+        reportLine("document", QFileInfo(m_computer.shell().documents.path()).fileName());
         m_work.look(hasRested);
         m_files.look(hasRested);
         m_progress.look(hasRested);
+        m_course.look(hasRested);
         m_repetitions.look(hasRested);
         if (!hasRested || !m_computer.window().isVisible()) return;
         // A replay or a painting costs as much as several gestures, so only some of the rests get one.
@@ -115,6 +119,7 @@ private:
         m_work.noteGesture(gesture);
         m_files.noteGesture(gesture);
         m_progress.noteGesture(gesture);
+        m_course.noteGesture(gesture);
         m_repetitions.noteGesture(gesture);
         m_computer.drawLuck(gesture.luck);
         perform(gesture, m_computer);
@@ -127,6 +132,7 @@ private:
     WorkChecks m_work{m_computer};
     FileChecks m_files{m_computer};
     ProgressChecks m_progress{m_computer};
+    CourseChecks m_course{m_computer};
     RepetitionChecks m_repetitions{m_computer};
     std::optional<Gesture> m_last, m_next;
 };

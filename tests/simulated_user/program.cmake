@@ -9,4 +9,5 @@ set_target_properties(simulated_user PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJ
 # Its checks look at every frame and every event, so they are optimized, unlike other tests.
 target_compile_options(simulated_user PRIVATE $<$<CONFIG:Release>:-O1>)
 add_dependencies(tst_simulated_user simulated_user)
+add_dependencies(tst_simulated_lectures simulated_user)
 add_dependencies(tst_simulated_places simulated_user)

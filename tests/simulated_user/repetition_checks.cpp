@@ -138,7 +138,7 @@ void RepetitionChecks::noteGesture(const Gesture& gesture) {
     } else if (opensARun(gesture)) {
         // The new run joins the document.
         const Progress& progress = m_computer.progress();
-        const Work work = Work::of(progress.branches, progress.branch);
+        const Work work = Work::of(progress.branches, progress.outline);
         m_story = work.savedText() + work.tree.join(' ');
         m_visit = m_story + lastingChoices(m_computer).join(' ');
     }

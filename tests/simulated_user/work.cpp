@@ -62,20 +62,25 @@ QString originOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
 
 }  // namespace
 
-Work Work::of(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
+Work Work::of(const std::vector<BranchInfo>& all, const LectureOutline& outline) {
     Work work;
     for (const BranchInfo& branch : all) {
         addBranch(work, branch);
         work.tree << originOf(branch, all);
     }
     work.contents.sort();
-    if (std::ranges::none_of(all, hasOwnQuestions)) return work;
-    for (const BranchInfo* run : runsOfLecture(all, shown.id == BranchInfo::kNone ? all.front() : shown)) {
-        const BranchInfo &prepared = preparedRunOf(*run, all), &root = ensembleOf(*run, all);
-        if (!hasOwnQuestions(prepared) || root.id == BranchInfo::kLesson || root.wasLesson) continue;
-        Example& example = work.lecture.emplace_back(Example{prepared, root.id});
-        for (const StoredQuestion& question : storedQuestionsOf(prepared)) example.questions << typed(question.text);
+    for (const auto& [root, prepared] : preparedRunsOf(all)) {
+        if (root == BranchInfo::kLesson || ensembleOf(*prepared, all).wasLesson) continue;
+        Example& example = work.lecture.emplace_back(Example{*prepared, root});
+        for (const StoredQuestion& question : storedQuestionsOf(*prepared)) example.questions << typed(question.text);
     }
+    for (const LectureStop& stop : outline) {
+        QStringList words{typed(stop.builtIn + stop.question.text), typed(stop.details.note)};
+        for (const std::string& option : stop.details.options) words << typed(option);
+        work.stops << words.join(" / ") + " / " + QString::number(stop.details.right);
+        if (!stop.details.note.empty()) work.texts.insert(typed(stop.details.note));
+    }
+    if (!outline.empty()) work.branches << work.stops.join(", ");
     return work;
 }
 
@@ -86,7 +91,7 @@ QStringList Work::branchesIn(const QByteArray& text) {
     std::vector<BranchInfo> all;
     all.reserve(document->futures.size());
     for (const SavedFuture& branch : document->futures) all.push_back(branch.info);
-    return of(all, all.at(static_cast<std::size_t>(document->shown))).branches;
+    return of(all, document->outline).branches;
 }
 
 QString Work::lectureText() const {
@@ -96,7 +101,7 @@ QString Work::lectureText() const {
 }
 
 QString Work::editedText() const {
-    return lectureText() + " || " + QStringList(marks.begin(), marks.end()).join(" | ");
+    return lectureText() + " || " + stops.join(", ") + " || " + QStringList(marks.begin(), marks.end()).join(" | ");
 }
 
 QString Work::savedText() const { return lectureText() + " || " + branches.join(" | "); }

@@ -2,7 +2,7 @@
 // What the user has put into a document, as texts that stay the same when it is saved and opened again.
 #pragma once
 
-#include "engine/runs/document/branch_info.h"
+#include "engine/runs/document/outline.h"
 
 #include <QStringList>
 
@@ -29,11 +29,12 @@ struct Work {
     std::set<QString> marks;  ///< These are the bookmarks and the edited results, with their places.
     std::set<Votes> votes;
     std::vector<Example> lecture;
+    QStringList stops;     ///< This has a line for each stop of the outline, with its options and its note.
     QStringList branches;  ///< This has a line for each branch that would be worth saving.
     QStringList contents;  ///< These lines are sorted, and leave out the pins, which Undo does not take back.
     QStringList tree;      ///< This says of each branch where it comes from.
 
-    static Work of(const std::vector<BranchInfo>& all, const BranchInfo& shown);
+    static Work of(const std::vector<BranchInfo>& all, const LectureOutline& outline);
     /// The lecture of a file is known only once its runs have been played.
     static QStringList branchesIn(const QByteArray& text);
 

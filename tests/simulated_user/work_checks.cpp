@@ -27,7 +27,8 @@ namespace zab::tests {
 namespace {
 
 constexpr std::array kListEdits{"lecture.earlier", "lecture.later", "lecture.delete", "lecture.remove"};
-constexpr std::array kTextEdits{"lecture.ask", "lecture.reword", "lecture.dismiss", "result.edit", "bookmark.note"};
+constexpr std::array kTextEdits{"lecture.add",     "lecture.ask", "lecture.reword",
+                                "lecture.dismiss", "result.edit", "bookmark.note"};
 
 bool areAllThere(const std::vector<int>& before, const std::vector<int>& now) {
     return std::ranges::equal(before, now, std::less_equal());
@@ -92,7 +93,7 @@ void WorkChecks::watchNewWindow() {
 
 WorkChecks::State WorkChecks::state(bool hasRested) const {
     const Progress& progress = m_computer.progress();
-    State now{.work = Work::of(progress.branches, progress.branch),
+    State now{.work = Work::of(progress.branches, progress.outline),
               .branch = progress.branch.id,
               .step = m_computer.feed().view()->step,
               .run = m_computer.window().client().run()};
@@ -113,7 +114,7 @@ WorkChecks::State WorkChecks::state(bool hasRested) const {
     return now;
 }
 
-// A right click chooses the row below the pointer, and a heading stands for its example.
+// A right click chooses the row below the pointer.
 void WorkChecks::noteChosenRow(const Gesture& gesture) {
     if (m_isRowHeld && QApplication::activePopupWidget()) return;
     const auto* list = m_computer.shell().part<LectureList>().findChild<QListWidget*>();
@@ -121,8 +122,8 @@ void WorkChecks::noteChosenRow(const Gesture& gesture) {
     const Aim aim = Aim::parse(gesture.target);
     m_isRowHeld = gesture.verb == "right-click" && controlNamed(m_computer, aim.widget) == list->viewport();
     if (const QListWidgetItem* below = m_isRowHeld ? list->itemAt(pointIn(*list->viewport(), aim.at)) : nullptr)
-        row = below->data(Qt::UserRole).isValid() ? below : list->item(list->row(below) + 1);
-    m_done.chosenQuestion = row ? std::optional(row->text().section(". ", 1)) : std::nullopt;
+        row = below;
+    m_done.chosenStop = row ? std::optional(list->row(row)) : std::nullopt;
 }
 
 // The Branches panel has a menu entry of its own, which does what the action does.
@@ -177,12 +178,13 @@ void WorkChecks::look(bool hasRested) {
         else if (did("redo")) checkRedo(now);
         else noteChange(now);
     }
+    if (hasRested) reportLine("lecture", now.work.stops.join(", ") + " || " + now.work.lectureText());
     checkVotes(now);
     checkSaving(now, hasRested);
     m_last = now;
     // A menu or a dialog is still a part of the action that has opened it.
     Doings next;
-    if (QApplication::activePopupWidget()) next.chosenQuestion = m_done.chosenQuestion;
+    if (QApplication::activePopupWidget()) next.chosenStop = m_done.chosenStop;
     if (QApplication::activeModalWidget()) next.actions = m_done.actions;
     else m_editable.clear();
     m_done = next;
@@ -194,7 +196,8 @@ void WorkChecks::checkTexts(const State& now) const {
     if (did("branch.delete") || did("lecture.delete") || did("redo") || (did("undo") && m_done.undoesEdit)) return;
     for (const QString& text : m_last->work.texts) {
         if (now.work.texts.contains(text) || m_editable.contains(text)) continue;
-        if (did("lecture.remove") && (!isSingle() || m_done.chosenQuestion.value_or(text) == text)) continue;
+        const bool isChosen = !m_done.chosenStop || m_last->work.stops.value(*m_done.chosenStop).contains(text);
+        if (did("lecture.remove") && (!isSingle() || isChosen)) continue;
         if (did("lecture.dismiss") && (!isSingle() || !isPrepared(text, m_last->work.lecture))) continue;
         reportFault("A question, an answer or a note has disappeared", text);
     }
@@ -204,6 +207,9 @@ void WorkChecks::checkLecture(const State& now) const {
     const auto hasDone = [this](const char* action) { return did(action); };
     if (std::ranges::any_of(kListEdits, hasDone)) return checkListEdit(now);
     if (did("branch.delete") || did("undo") || did("redo") || now.work.marks != m_last->work.marks) return;
+    if (std::ranges::none_of(kTextEdits, hasDone) && now.work.lecture.size() == m_last->work.lecture.size())
+        expectEqual("The outline has changed without an edit", now.work.stops.join(", "),
+                    m_last->work.stops.join(", "));
     const QString change = m_last->work.lectureText() + " has become " + now.work.lectureText();
     // A question on a lesson's branch joins the lecture when another lesson is opened.
     auto next = now.work.lecture.begin();
@@ -221,15 +227,17 @@ void WorkChecks::checkLecture(const State& now) const {
 }
 
 void WorkChecks::checkListEdit(const State& now) const {
-    if (!isSingle() || !m_done.chosenQuestion || did("lecture.remove")) return;
-    Work expected = m_last->work;
-    const auto hasChosen = [this](const Work::Example& one) { return one.questions.contains(*m_done.chosenQuestion); };
-    if (std::ranges::count_if(expected.lecture, hasChosen) != 1) return;
-    const auto chosen = std::ranges::find_if(expected.lecture, hasChosen);
-    if (did("lecture.delete")) expected.lecture.erase(chosen);
-    else if (did("lecture.earlier") && chosen != expected.lecture.begin()) std::iter_swap(chosen, chosen - 1);
-    else if (did("lecture.later") && chosen + 1 != expected.lecture.end()) std::iter_swap(chosen, chosen + 1);
-    expectEqual("An edit has missed the chosen example", now.work.lectureText(), expected.lectureText());
+    if (!isSingle() || !m_done.chosenStop || *m_done.chosenStop >= m_last->work.stops.size()) return;
+    QStringList expected = m_last->work.stops;
+    const int row = *m_done.chosenStop;
+    if (did("lecture.delete") || did("lecture.remove")) {
+        if (now.work.stops.count(expected[row]) >= expected.count(expected[row]))
+            reportFault("An edit has missed the chosen stop", expected[row]);
+        return;
+    }
+    const int other = did("lecture.earlier") ? row - 1 : row + 1;
+    if (other >= 0 && other < expected.size()) expected.swapItemsAt(row, other);
+    expectEqual("An edit has missed the chosen stop", now.work.stops.join(", "), expected.join(", "));
 }
 
 // The votes on a question can be corrected or cleared while that question stays on the screen.

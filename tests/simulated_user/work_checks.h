@@ -38,7 +38,7 @@ private:
     struct Doings {
         int gestures = 0;
         std::set<QString> actions = {};
-        std::optional<QString> chosenQuestion = {};  ///< in the lecture's list
+        std::optional<int> chosenStop = {};  ///< in the lecture's list
         std::optional<std::int64_t> votedAt = {};
         QString savedAs = {};
         bool hasReplaced = false, hasDiscarded = false, hasDragged = false, undoesEdit = false, hasMessage = false;

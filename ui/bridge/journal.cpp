@@ -125,7 +125,8 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName, bool
         document->view = readJournalFile(stem, kViewEnding).toStdString();
         addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
         const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
-        if ((hasPlace && hasPlace(*document)) || std::ranges::any_of(document->futures, isWorth))
+        if (!document->outline.empty() || (hasPlace && hasPlace(*document)) ||
+            std::ranges::any_of(document->futures, isWorth))
             found.push_back({std::move(*document), path, QDateTime::fromMSecsSinceEpoch(file.value(1).toLongLong()),
                              stem, std::move(lock)});
         else removeJournal(stem);

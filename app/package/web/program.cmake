@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # zablab.wasm and zablab.js, which make_site.py puts into a page.
 qt_add_executable(zablab)
-target_link_libraries(zablab PRIVATE zab_ui zab_export)
+target_link_libraries(zablab PRIVATE zab_ui)
 zab_group(zablab web COOL app/web/*)
 zab_group(zablab bench WARM app/desktop/zablab_bench_views)
 qt_import_plugins(zablab EXCLUDE_BY_TYPE tls networkinformation generic)

@@ -444,6 +444,7 @@ ZAB_PHRASE(versionComesFirst, 1, QT_TRANSLATE_NOOP("Engine", "'version %1' works
 ZAB_PHRASE(aFutureNumber, 0, QT_TRANSLATE_NOOP("Engine", "a branch number"))
 ZAB_PHRASE(aFutureLine, 0, QT_TRANSLATE_NOOP("Engine", "a 'future' line"))
 ZAB_PHRASE(aVariation, 0, QT_TRANSLATE_NOOP("Engine", "a variation"))
+ZAB_PHRASE(stopNeedsRightOption, 0, QT_TRANSLATE_NOOP("Engine", "the options of a stop must belong to a question, be at least two, and have one that is marked 'right'"))
 ZAB_PHRASE(aHeadLine, 0, QT_TRANSLATE_NOOP("Engine", "a branch header line, such as 'cursor' or 'bookmark'"))
 ZAB_PHRASE(documentGoesOn, 0, QT_TRANSLATE_NOOP("Engine", "nothing can follow the 'end' line"))
 ZAB_PHRASE(documentIsCutOff, 0, QT_TRANSLATE_NOOP("Engine", "the file is truncated: the final 'end' line is missing"))

@@ -322,12 +322,13 @@ Phrase Branches::execute(const Command& command, bool continues) {
     if (!continues && !command.isOfRealClient()) beginAction();
     const BranchInfo& info = m_all.at(m_shownId).info;
     if (m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() ||
-        shown().player.isReplaying() || (!continues && hasBookmarkAhead())) {
+        shown().player.isReplaying() || isSealed() || (!continues && hasBookmarkAhead())) {
         if (Phrase why = Lab(shown().lab).execute(command); !why.empty())
             return why;  // what is refused changes nothing
         fork();
     }
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
+    m_all.at(m_shownId).isOfThisClass = true;
     if (!shown().player.atEnd() && hasPlannedStarts()) shown().player.leave();  // The user takes over the starts too.
     noteCommand(shown().lab.commands().back());
     if (m_both) pairUp();
@@ -346,7 +347,6 @@ std::vector<BranchInfo> Branches::infos() const {
         info.tells = branch.run->player.tells() && !isOutOfPlace;
         if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
     }
-    if (!m_order.empty()) std::ranges::sort(all, {}, [this](const BranchInfo& one) { return orderOf(one.id); });
     return all;
 }
 

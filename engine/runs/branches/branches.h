@@ -83,8 +83,14 @@ public:
     /// The lesson and the shown ensemble stay. Any other is put aside until another document is loaded.
     void removeEnsemble(int id);
     void restoreEnsemble(int id);
-    /// The two change places in infos(), and so in the saved document. All ids stay.
-    void swapEnsembles(int one, int other);
+    /// `all` is infos(). O(n log n).
+    LectureOutline outline(const std::vector<BranchInfo>& all) const { return outlineOf(m_outline, all); }
+    void setOutline(LectureOutline outline) { m_outline = std::move(outline); }
+    /// While a class is watching, an action in a run that was prepared before is a what-if, also at its very end.
+    void setTeaching(bool isTeaching);
+    bool isSealed() const;
+    /// Gives the stop of that question or built-in its details. An unknown one is added.
+    void describeStop(const LectureStop& described);
 
     // Undo and Redo (branches_undo.cpp).
     /// Undo will return to this moment, even if time passes before the action's first command.
@@ -118,7 +124,8 @@ public:
     /// Without any the question has none.
     void setVotes(int id, std::int64_t step, std::vector<int> counts);
     /// The shown run, and the one beside it.
-    SharedMoment moment(std::span<const ShippedScript> shipped) const;
+    /// With `until`, the shown run is told as far as that place.
+    SharedMoment moment(std::span<const ShippedScript> shipped, std::optional<RunPlace> until = {}) const;
     /// How far the replay of a moment has come.
     struct Replay {
         std::optional<RunPlace> lessonWasAt;
@@ -157,7 +164,8 @@ private:
         Slices<std::vector<Question>> answering{};         ///< the search for them, while it is interrupted
         bool isSequel = false, isReplaced = false;         ///< one that is replaced goes when another one is shown
         bool isSaved = false;
-        std::string source{};  ///< what its script was read from, if its run is nothing but that script's
+        bool isOfThisClass = false;  ///< The lecturer has acted in it in front of the class.
+        std::string source{};        ///< what its script was read from, if its run is nothing but that script's
         /// Its run as it was written last, and how far that had come.
         std::string written{};
         std::tuple<std::size_t, RunPlace, bool> writtenAt{};
@@ -173,7 +181,6 @@ private:
     };
     void noteCommand(const LoggedCommand& logged);
     int rootOf(int id) const;
-    int orderOf(int id) const;
     // The starts that wait after a starting state (branches_starting_state.cpp).
     /// Does nothing unless the run ends at its starting state.
     static void planStartsAgain(PlayedRun& run);
@@ -228,7 +235,7 @@ private:
 
     std::map<int, Branch> m_all;
     std::map<int, std::map<int, Branch>> m_removed;  ///< by the root of each ensemble
-    std::map<int, int> m_order;                      ///< A branch that was never moved is ordered by its id.
+    LectureOutline m_outline;  ///< It also keeps the stops whose questions are gone, because Undo may bring those back.
     int m_shownId = BranchInfo::kLesson, m_besideId = BranchInfo::kNone;
     PlayedRun* m_shown = nullptr;  ///< asked for at every input
     std::optional<LockStep> m_both;
@@ -236,7 +243,7 @@ private:
     bool m_seeksParting = false;
     std::unique_ptr<PlayedRun> m_lessonAsLeft;  ///< while a comparison moves the lesson
     std::int64_t m_lessonPairedAt = 0;          ///< the step to which the start of the comparison has moved it
-    bool m_asksWhileComparing = false;
+    bool m_asksWhileComparing = false, m_isTeaching = false;
     int m_nextId = BranchInfo::kLesson + 1;
     std::optional<std::pair<int, RunPlace>> m_begun;  ///< the branch and place of an action without a command so far
     std::vector<Undone> m_undone;

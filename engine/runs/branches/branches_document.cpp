@@ -86,7 +86,7 @@ void Branches::load(const Document& document) {
     endComparison();
     m_all.clear();
     m_removed.clear();
-    m_order.clear();
+    m_outline.clear();
     m_loaded.clear();
     open(*document.futures.front().info.script, document.futures.front().text);
     if (document.isScript) return;
@@ -108,6 +108,10 @@ void Branches::load(const Document& document) {
         if (future.info.wasLesson) branch.source = future.text;
         if (future.unscripted) branch.questions.emplace();
     }
+    m_outline = document.outline;
+    for (LectureStop& stop : m_outline)
+        for (int* id : {&stop.ensemble, &stop.run})
+            if (*id != BranchInfo::kNone) *id = m_loaded.at(static_cast<std::size_t>(*id));
     setShown(m_loaded.at(static_cast<std::size_t>(document.shown)));
 }
 
@@ -164,7 +168,9 @@ Document Branches::document() {
     std::map<int, int> places{{BranchInfo::kNone, BranchInfo::kNone}};
     const Branch& lesson = m_all.at(BranchInfo::kLesson);
     const std::vector<Script>& ofFile = lesson.info.script->others;
-    for (BranchInfo& info : infos()) {
+    std::vector<BranchInfo> all = infos();
+    document.outline = outline(all);
+    for (BranchInfo& info : all) {
         Branch& branch = m_all.at(info.id);
         const ScriptPlayer& player = branch.run->player;
         const auto same =
@@ -188,6 +194,7 @@ Document Branches::document() {
         const bool hasMovedOn = m_shownId == BranchInfo::kLesson && lesson.run->lab.step() != m_lessonPairedAt;
         document.futures.front().resumes = placeOf(hasMovedOn ? *lesson.run : *m_lessonAsLeft);
     }
+    for (LectureStop& stop : document.outline) stop.ensemble = places.at(stop.ensemble), stop.run = places.at(stop.run);
     document.shown = places.at(m_shownId);
     document.beside = places.at(m_besideId);
     return document;
@@ -259,8 +266,14 @@ void Branches::setVotes(int id, std::int64_t step, std::vector<int> counts) {
     info.kept = id != BranchInfo::kLesson;
 }
 
-SharedMoment Branches::moment(std::span<const ShippedScript> shipped) const {
+SharedMoment Branches::moment(std::span<const ShippedScript> shipped, std::optional<RunPlace> until) const {
     SharedMoment moment;
+    if (until) {
+        PlayedRun ahead(shown());
+        goTo(ahead, *until);
+        moment.runs.push_back(toldRun(ahead, shipped));
+        return moment;
+    }
     for (const auto& [id, branch] : m_all) {
         if (id == m_shownId) moment.shown = moment.runs.size();
         if (id == m_shownId || id == m_besideId) moment.runs.push_back(toldRun(*branch.run, shipped));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lecturer removes and moves whole examples, each of which is an ensemble with its branches.
+// A lecturer describes stops and removes whole examples, each of which is an ensemble with its branches.
 #include "engine/runs/branches/branches.h"
+#include "engine/runs/document/bookmark_texts.h"
 
 #include <algorithm>
 
@@ -9,11 +10,6 @@ namespace zab {
 int Branches::rootOf(int id) const {
     const int parent = m_all.at(id).info.parent;
     return m_all.contains(parent) ? rootOf(parent) : id;
-}
-
-int Branches::orderOf(int id) const {
-    const auto moved = m_order.find(id);
-    return moved == m_order.end() ? id : moved->second;
 }
 
 void Branches::removeEnsemble(int id) {
@@ -30,19 +26,27 @@ void Branches::restoreEnsemble(int id) {
     if (auto removed = m_removed.extract(id)) m_all.merge(removed.mapped());
 }
 
-// The order is taken from the same numbers as an id, so a later branch still comes last, and after its parent.
-// A removed ensemble keeps its place, because Undo may bring it back.
-void Branches::swapEnsembles(int one, int other) {
-    if (!m_all.contains(one) || !m_all.contains(other) || std::min(one, other) == BranchInfo::kLesson) return;
-    std::map<std::pair<int, int>, int> inNewOrder;
-    const auto place = [&](int id, int root) {
-        if (root == one || root == other) root = root == one ? other : one;
-        if (id != BranchInfo::kLesson) inNewOrder[{orderOf(root), orderOf(id)}] = id;
+void Branches::setTeaching(bool isTeaching) {
+    m_isTeaching = isTeaching;
+    for (auto& [id, branch] : m_all) branch.isOfThisClass = false;
+}
+
+bool Branches::isSealed() const {
+    const Branch& branch = m_all.at(m_shownId);
+    if (!m_isTeaching || branch.isOfThisClass || !hasOwnQuestions(branch.info)) return false;
+    BranchInfo played = branch.info;
+    played.end = branch.run->player.frontierTime();
+    return hasPreparedAnswer(played);
+}
+
+void Branches::describeStop(const LectureStop& described) {
+    m_outline = outline(infos());
+    const auto isIt = [&described](const LectureStop& stop) {
+        return stop.isSameStop(described) && stop.question.text == described.question.text;
     };
-    for (const auto& [id, branch] : m_all) place(id, rootOf(id));
-    for (const auto& [root, members] : m_removed)
-        for (const auto& [id, branch] : members) place(id, root);
-    for (const auto& [order, id] : inNewOrder) m_order[id] = m_nextId++;
+    const auto own = std::ranges::find_if(m_outline, isIt);
+    if (own != m_outline.end()) own->details = described.details;
+    else if (described.details != StopDetails()) m_outline.push_back(described);
 }
 
 }  // namespace zab

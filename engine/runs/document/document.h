@@ -3,7 +3,7 @@
 // describes its text.
 #pragma once
 
-#include "engine/runs/document/branch_info.h"
+#include "engine/runs/document/outline.h"
 #include "engine/script/language/script.h"
 
 namespace zab {
@@ -22,11 +22,13 @@ struct SavedFuture {
 
 struct Document {
     static constexpr std::size_t kMostSavedBranches = 10'000;
+    static constexpr std::int64_t kMostSteps = 999'999'999'999;
     static constexpr std::int64_t kMostBytes = std::int64_t{1} << 30;  ///< of its file
     std::vector<SavedFuture> futures;                                  ///< the lesson first
     int shown = BranchInfo::kLesson, beside = BranchInfo::kNone;
-    std::string view;       ///< what was looked at, in words that only the window knows
-    bool isScript = false;  ///< the file has one script and nothing else: a lesson, or a run of version 1 or 2
+    LectureOutline outline;  ///< Its branches are named by their places in `futures`.
+    std::string view;        ///< what was looked at, in words that only the window knows
+    bool isScript = false;   ///< the file has one script and nothing else: a lesson, or a run of version 1 or 2
     std::optional<ScriptError> damage;  ///< the first place that could not be read; a branch ends before its own
 };
 

@@ -40,6 +40,21 @@ std::string choiceWords(const ResultChoice& choice) {
     return words;
 }
 
+std::string linesOfStop(const LectureStop& stop) {
+    const StoredQuestion& question = stop.question;
+    std::string out = "stop ";
+    if (stop.builtIn.empty())
+        out += std::to_string(stop.run + 1) + (question.isTitle ? " result " : " bookmark ") + placeWords(question.at) +
+               " ";
+    out += script::quoted(stop.builtIn.empty() ? question.text : stop.builtIn) + "\n";
+    for (std::size_t i = 0; i < stop.details.options.size(); ++i)
+        out.append("  option ")
+            .append(script::quoted(stop.details.options[i]))
+            .append(i == stop.details.right ? " right\n" : "\n");
+    if (!stop.details.note.empty()) out += "  note " + script::quoted(stop.details.note) + "\n";
+    return out;
+}
+
 std::string headOfBranch(const SavedFuture& future) {
     const BranchInfo& info = future.info;
     std::string out = "\nfuture " + std::to_string(info.id + 1);
@@ -84,6 +99,7 @@ std::string formatDocument(const Document& document) {
         "version " + std::to_string(script::kDocumentVersion) + "\nshown " + std::to_string(document.shown + 1);
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";
+    for (const LectureStop& stop : document.outline) out += linesOfStop(stop);
     for (const SavedFuture& future : document.futures) {
         out += headOfBranch(future);
         const std::size_t first = future.text.find_first_not_of("\r\n"), last = future.text.find_last_not_of("\r\n");

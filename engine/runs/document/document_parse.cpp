@@ -4,6 +4,7 @@
 #include "engine/core/base/spelling.h"
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/document.h"
+#include "engine/runs/document/outline_reader.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/document/sandbox.h"
 #include "engine/runs/document/torn_line.h"
@@ -19,8 +20,6 @@ namespace {
 
 using script::LineReader;
 using script::ParseFailure;
-
-constexpr std::int64_t kMostSavedSteps = 999'999'999'999;
 
 /// With its end.
 std::string_view takeRawLine(std::string_view& text) {
@@ -69,12 +68,6 @@ std::shared_ptr<const Script> scriptUpToDamage(std::string& text, int firstLine,
     return nullptr;
 }
 
-RunPlace takePlace(LineReader& line) {
-    const SimTime time = line.time(say::timeSinceBeginning);
-    line.expectWord("after");
-    return {line.number(say::inputsBefore, 0, kMostSavedSteps), time};
-}
-
 Variation takeVariation(LineReader& line) {
     using enum Variation::Kind;
     if (line.acceptWord("fault-later")) return {FaultLater, line.time(say::aVariation).us};
@@ -92,26 +85,26 @@ void takeOrigin(LineReader& line, BranchInfo& info) {
     info.leftTime = line.time(say::timeSinceBeginning);
     line.expectWord("text");
     info.text = static_cast<int>(line.number(say::howMany, 0, 1'000'000));
-    if (line.acceptWord("event")) info.leftAt = line.number(say::howMany, 0, kMostSavedSteps);
+    if (line.acceptWord("event")) info.leftAt = line.number(say::howMany, 0, Document::kMostSteps);
 }
 
 void takeAction(LineReader& line, BranchInfo& info) {
-    const std::int64_t step = line.number(say::inputsBefore, 0, kMostSavedSteps);
+    const std::int64_t step = line.number(say::inputsBefore, 0, Document::kMostSteps);
     info.deeds.push_back({step, line.string(say::aCommand)});
     if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
 }
 
 TakenAction takeUndoPoint(LineReader& line) {
-    TakenAction action{takePlace(line)};
+    TakenAction action{takeRunPlace(line)};
     line.expectWord("to");
-    action.last.step = line.number(say::inputsBefore, action.before.step, kMostSavedSteps);
+    action.last.step = line.number(say::inputsBefore, action.before.step, Document::kMostSteps);
     action.startsBranch = line.acceptWord("branches");
     return action;
 }
 
 /// Returns whether its question is short enough to be shown whole.
 bool takeBookmark(LineReader& line, BranchInfo& info) {
-    const RunPlace at = takePlace(line);
+    const RunPlace at = takeRunPlace(line);
     const Bookmark bookmark{at, line.atText() ? line.string(say::aSentence) : std::string()};
     joinBookmark(info.bookmarks, bookmark);
     const std::string question = textsOf(bookmark).question;
@@ -120,7 +113,7 @@ bool takeBookmark(LineReader& line, BranchInfo& info) {
 
 /// Returns whether its title and its answer are short enough to be shown whole.
 bool takeChoice(LineReader& line, BranchInfo& info) {
-    ResultChoice choice{takePlace(line)};
+    ResultChoice choice{takeRunPlace(line)};
     for (;;) {
         if (line.acceptWord("topic")) choice.topic = line.string(say::aSentence);
         else if (line.acceptWord("line")) choice.line = line.string(say::aSentence);
@@ -136,7 +129,7 @@ bool takeChoice(LineReader& line, BranchInfo& info) {
 
 void takeVotes(LineReader& line, BranchInfo& info) {
     line.expectWord("after");
-    const std::int64_t step = line.number(say::inputsBefore, 0, kMostSavedSteps);
+    const std::int64_t step = line.number(say::inputsBefore, 0, Document::kMostSteps);
     line.expectWord("are");
     std::vector<int> counts;
     while (!line.atEnd() && counts.size() < Option::kMost)
@@ -157,11 +150,11 @@ bool takeHeadLine(LineReader& line, SavedFuture& future, bool& isShownWhole) {
     else if (line.acceptWord("left")) takeOrigin(line, info);
     else if (line.acceptWord("deed")) takeAction(line, info);
     else if (line.acceptWord("action")) future.actions.push_back(takeUndoPoint(line));
-    else if (line.acceptWord("ready")) future.start = takePlace(line);
+    else if (line.acceptWord("ready")) future.start = takeRunPlace(line);
     else if (line.acceptWord("follows")) info.path = line.validPath();
-    else if (line.acceptWord("played")) future.played = takePlace(line);
-    else if (line.acceptWord("cursor")) future.cursor = takePlace(line);
-    else if (line.acceptWord("resumes")) future.resumes = takePlace(line);
+    else if (line.acceptWord("played")) future.played = takeRunPlace(line);
+    else if (line.acceptWord("cursor")) future.cursor = takeRunPlace(line);
+    else if (line.acceptWord("resumes")) future.resumes = takeRunPlace(line);
     else if (line.acceptWord("bookmark")) isShownWhole = takeBookmark(line, info);
     else if (line.acceptWord("result")) isShownWhole = takeChoice(line, info);
     else if (line.acceptWord("votes")) takeVotes(line, info);
@@ -202,6 +195,7 @@ public:
             return m_document.damage.value_or(
                 ScriptError{m_file, m_line, 1, say::expectedFound(say::aFutureLine, say::endOfLine)});
         addWarnings();
+        finishOutline();
         m_document.shown = std::max(idOf(m_shown), BranchInfo::kLesson);
         m_document.beside = idOf(m_beside) == m_document.shown ? BranchInfo::kNone : idOf(m_beside);
         return std::move(m_document);
@@ -212,6 +206,15 @@ private:
         return static_cast<int>(line.number(say::aFutureNumber, 1, Document::kMostSavedBranches));
     }
     int idOf(int number) const { return m_ids.contains(number) ? m_ids.at(number) : BranchInfo::kNone; }
+
+    void finishOutline() {
+        std::vector<BranchInfo> all;
+        all.reserve(m_document.futures.size());
+        for (const SavedFuture& future : m_document.futures) all.emplace_back(future.info).end = future.played.time;
+        bool hasBadOptions = false;
+        m_document.outline = m_outline.finish(m_ids, all, hasBadOptions);
+        if (hasBadOptions && !m_document.damage) m_document.damage = {m_file, 0, 0, say::stopNeedsRightOption};
+    }
 
     /// The warnings of the first script are those of the whole file.
     void addWarnings() {
@@ -252,7 +255,7 @@ private:
         } else if (line.acceptWord("shown")) {
             m_shown = takeNumber(line);
             if (line.acceptWord("beside")) m_beside = takeNumber(line);
-        } else {
+        } else if (!m_outline.take(line)) {
             line.failExpected(say::aFutureLine);
         }
         line.expectEnd();
@@ -295,6 +298,7 @@ private:
 
     const std::string& m_file;
     Document m_document;
+    OutlineReader m_outline;
     std::vector<ScriptError> m_warnings;
     std::optional<SavedFuture> m_savedBranch;  ///< that is being read
     int m_number = 0, m_firstLine = 0;         ///< its own, and that of its script; 0 within its head

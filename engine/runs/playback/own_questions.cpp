@@ -154,32 +154,25 @@ private:
     std::vector<OwnQuestion> m_questions;
 };
 
-/// Something follows the last question: an action or, in a run without any, the course that its starting state takes.
-bool hasPreparedAnswer(const BranchInfo& run) {
-    const std::vector<StoredQuestion> questions = storedQuestionsOf(run);
-    if (questions.empty()) return false;
-    const StoredQuestion& last = questions.back();
-    return last.isTitle || (run.deeds.empty() ? run.end > last.at.time : run.deeds.back().step >= last.at.step);
-}
-
-/// The branch has only inherited its questions, from a run that answers them.
-bool isWhatIf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
-    const auto parent = std::ranges::find(all, branch.parent, &BranchInfo::id);
-    const auto isInherited = [&branch](const StoredQuestion& question) {
-        return branch.deeds.empty() || question.at.step <= branch.deeds.front().step;
-    };
-    if (parent == all.end()) return false;
-    const std::vector<StoredQuestion> questions = storedQuestionsOf(branch);
-    // A branch in which the user has done nothing, such as that of a made-up question, answers nothing.
-    if (branch.deeds.empty() && questions.size() <= storedQuestionsOf(*parent).size()) return true;
-    return hasPreparedAnswer(*parent) && std::ranges::all_of(questions, isInherited);
-}
-
 }  // namespace
 
 bool OwnQuestion::isAnsweredBy(const Verdict& verdict) const {
     const auto found = std::ranges::find(results, verdict.event, [](const Result& one) { return one.verdict->event; });
     return found != results.end() && (found->isChosen || std::ranges::none_of(results, &Result::isChosen));
+}
+
+const Verdict* OwnQuestion::lastAnswer() const {
+    const auto answers = [this](const Result& one) { return isAnsweredBy(*one.verdict); };
+    const auto last = std::find_if(results.rbegin(), results.rend(), answers);
+    return last == results.rend() ? nullptr : last->verdict.get();
+}
+
+StopDetails OwnQuestion::detailsIn(const LectureOutline& outline, int run) const {
+    const auto describes = [&](const LectureStop& stop) {
+        return isAskedBy(stop, run) && stop.details != StopDetails();
+    };
+    const auto stop = std::ranges::find_if(outline, describes);
+    return stop == outline.end() ? StopDetails() : stop->details;
 }
 
 std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, const Trace& trace,
@@ -190,47 +183,21 @@ std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, co
 
 bool isForecast(const Clause& clause) { return isAboutSpeed(clause.id); }
 
-std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch) {
-    std::vector<StoredQuestion> questions;
-    for (const Bookmark& mark : branch.bookmarks)
-        if (const BookmarkTexts texts = textsOf(mark); texts.asks())
-            questions.push_back({shownOwnText(texts.question), mark.at});
-    for (const ResultChoice& choice : branch.choices)
-        if (!choice.title.empty()) questions.push_back({shownOwnText(choice.title), choice.at, true});
-    std::ranges::stable_sort(questions, {}, &StoredQuestion::step);
-    return questions;
-}
-
-const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
-    const auto parent = std::ranges::find(all, branch.parent, &BranchInfo::id);
-    return parent == all.end() ? branch : ensembleOf(*parent, all);
-}
-
-const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
-    const int ensemble = ensembleOf(branch, all).id;
-    const BranchInfo* best = &branch;
-    std::pair<std::size_t, bool> mostWorth{0, true};
-    for (const BranchInfo& other : all) {
-        if (!hasOwnQuestions(other) || ensembleOf(other, all).id != ensemble || isWhatIf(other, all)) continue;
-        const std::pair worth(storedQuestionsOf(other).size(), hasPreparedAnswer(other));
-        if (worth > mostWorth) best = other.id == branch.id ? &branch : &other, mostWorth = worth;
-    }
-    return *best;
-}
-
-std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown) {
+std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown,
+                                             const LectureOutline& outline) {
     std::vector<const BranchInfo*> runs = runsOfSandbox(all, shown);
-    if (std::ranges::none_of(all, hasOwnQuestions)) return runs;
-    std::map<int, const BranchInfo*> byEnsemble;
-    for (const BranchInfo* run : runs) byEnsemble[ensembleOf(*run, all).id] = run;
-    for (const BranchInfo& branch : all) {
-        const BranchInfo& root = ensembleOf(branch, all);
-        if (!hasOwnQuestions(branch) || root.id == BranchInfo::kLesson || root.wasLesson) continue;
-        if (const BranchInfo*& run = byEnsemble[root.id]; run != &shown) run = &preparedRunOf(branch, all);
-    }
+    if (outline.empty()) return runs;
+    std::map<int, int> roots = ensembleIdsOf(all);
+    std::map<int, const BranchInfo*> byEnsemble = preparedRunsOf(all);
+    for (const BranchInfo* run : runs)
+        if (const BranchInfo*& own = byEnsemble[roots[run->id]]; !own || run == &shown) own = run;
     runs.clear();
-    for (const BranchInfo& root : all)
-        if (const auto run = byEnsemble.find(root.id); run != byEnsemble.end()) runs.push_back(run->second);
+    for (const BranchInfo& root : all) {
+        const auto run = byEnsemble.find(root.id);
+        const bool isLesson = root.id == BranchInfo::kLesson || root.wasLesson;
+        if (run != byEnsemble.end() && (!isLesson || run->second == &shown)) runs.push_back(run->second);
+    }
+    sortByOutline(runs, outline, [&roots](const BranchInfo* run) { return roots[run->id]; });
     return runs;
 }
 

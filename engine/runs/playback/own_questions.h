@@ -3,6 +3,7 @@
 // bookmark, and one that was typed afterward is the title of its result. The rest is recomputed from the trace.
 #pragma once
 
+#include "engine/runs/document/outline.h"
 #include "engine/runs/playback/result_spans.h"
 #include "engine/simulator/trace/verdict.h"
 
@@ -26,6 +27,14 @@ struct OwnQuestion {
     bool owns(std::int64_t step) const { return start.step < step && step <= end; }
     /// The chosen results answer the question. Until one is chosen, all results do.
     bool isAnsweredBy(const Verdict& verdict) const;
+    /// Returns the last of those results, or nullptr.
+    const Verdict* lastAnswer() const;
+    /// Whether the stop is this question, in the run with that id.
+    bool isAskedBy(const LectureStop& stop, int run) const {
+        return stop.run == run && start.step <= stop.question.step() && stop.question.step() < end;
+    }
+    /// Returns its options and its note in that run.
+    StopDetails detailsIn(const LectureOutline& outline, int run) const;
 };
 
 /// Returns the questions in the order of the run, including those that lie ahead. `spans` is from resultsOf().
@@ -35,27 +44,9 @@ std::vector<OwnQuestion> ownQuestionsOf(const std::vector<ResultSpan>& spans, co
 /// Whether the clause predicts how long writes will take, which the class can guess until a write shows it.
 bool isForecast(const Clause& clause);
 
-/// What can be known of a question without the trace of its branch.
-struct StoredQuestion {
-    std::string text;
-    RunPlace at;  ///< This is the place of its bookmark, or of the result whose title it is.
-    bool isTitle = false;
-
-    /// The question has started by this step, and the next one has not.
-    std::int64_t step() const { return isTitle ? at.step - 1 : at.step; }
-    bool operator==(const StoredQuestion&) const = default;
-};
-/// Returns them in the order of the run. A question that has a bookmark and a title is there twice.
-std::vector<StoredQuestion> storedQuestionsOf(const BranchInfo& branch);
-
-/// Returns the branch at the root of the tree that `branch` belongs to.
-const BranchInfo& ensembleOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);
-
-/// Returns the oldest branch of the same ensemble that has the most questions and their answers, so never a what-if.
-/// Without any questions, it is `branch` itself.
-const BranchInfo& preparedRunOf(const BranchInfo& branch, const std::vector<BranchInfo>& all);
-
-/// Returns runsOfSandbox(), and every other ensemble that has a question. Each is there with its prepared run.
-std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown);
+/// Returns runsOfSandbox(), and every other ensemble that has a question, in the order of the outline. Each is there
+/// with its prepared run.
+std::vector<const BranchInfo*> runsOfLecture(const std::vector<BranchInfo>& all, const BranchInfo& shown,
+                                             const LectureOutline& outline);
 
 }  // namespace zab

@@ -15,6 +15,7 @@
 #include "engine/simulator/lab/view_kind.h"
 #include "engine/simulator/trace/trace.h"
 #include "engine/teaching/badges/badge.h"
+#include "engine/runs/document/outline.h"
 
 #include <cstdint>
 #include <functional>
@@ -71,6 +72,8 @@ struct Progress {
     std::optional<Badge> badge;         ///< the standing condition, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown; an observed run is none (kNone), and has only a name and an end
     std::vector<BranchInfo> branches;   ///< all, the lesson first
+    LectureOutline outline;
+    bool isSealed = false;      ///< See Branches::setTeaching().
     RunPlace start;             ///< this and the next two: see Branches
     TakenActions actions;       ///< null for an observed run, and for the branch beside the shown one
     std::optional<TakenAction> redoable;

@@ -94,7 +94,7 @@ LabHost::LabHost(BatchSlot& slot)
 LabHost::~LabHost() = default;
 
 bool LabHost::admits(const EngineRequest& request) {
-    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, EndMotion, BeginReading, KeepJournal, SendCopies>(request)) return true;
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, EndMotion, BeginReading, KeepJournal, SendCopies, SetTeaching>(request)) return true;
     if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();
@@ -134,7 +134,7 @@ bool LabHost::handle(const EngineRequest& request, std::uint64_t number, QDeadli
     m_loads = false;
     if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
     serveClients();
-    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, SetChoice, MarkHere, OpenDocument, KeepJournal, RemoveEnsemble, RestoreEnsemble, SwapEnsembles>(request)) m_journal.writeNow();   // the next request may take long
+    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, SetChoice, MarkHere, OpenDocument, KeepJournal, RemoveEnsemble, RestoreEnsemble, SetOutline, DescribeStop>(request)) m_journal.writeNow();   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();
@@ -353,6 +353,8 @@ Progress LabHost::progressOf(int branch) {
     p.asking = m_branches.askingOf(branch);
     if (const Attempt* attempt = attemptOf(m_branches.run(branch).lab)) p.attempt = *attempt;
     p.branches = m_branches.infos();
+    p.outline = m_branches.outline(p.branches);
+    p.isSealed = branch == m_branches.shownId() && m_branches.isSealed();
     if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
     const std::optional<LessonLook> kept = m_branches.both() ? std::nullopt : lookKeptBy(p.branch, p.branches);
@@ -402,6 +404,7 @@ Batch LabHost::observedBatch() {
     batch.progress.branch.id = BranchInfo::kNone;
     batch.progress.branch.end = source.end();
     batch.progress.branches = m_branches.infos();   // their unsaved work still counts
+    batch.progress.outline = m_branches.outline(batch.progress.branches);
     batch.answered = m_answered;
     return batch;
 }

@@ -64,7 +64,9 @@ private:
     void carryOutRequest(const PruneBranch& r);
     void carryOutRequest(const RemoveEnsemble& r);
     void carryOutRequest(const RestoreEnsemble& r);
-    void carryOutRequest(const SwapEnsembles& r);
+    void carryOutRequest(const SetTeaching& r);
+    void carryOutRequest(const SetOutline& r);
+    void carryOutRequest(const DescribeStop& r);
     void carryOutRequest(const Compare& r);
     void carryOutRequest(const Vary& r);
     void carryOutRequest(const SwapShown& r);

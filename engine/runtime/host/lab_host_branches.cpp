@@ -39,7 +39,11 @@ void LabHost::carryOutRequest(const RemoveEnsemble& r) { m_branches.removeEnsemb
 
 void LabHost::carryOutRequest(const RestoreEnsemble& r) { m_branches.restoreEnsemble(r.id); }
 
-void LabHost::carryOutRequest(const SwapEnsembles& r) { m_branches.swapEnsembles(r.one, r.other); }
+void LabHost::carryOutRequest(const SetTeaching& r) { m_branches.setTeaching(r.isTeaching); }
+
+void LabHost::carryOutRequest(const SetOutline& r) { m_branches.setOutline(r.outline); }
+
+void LabHost::carryOutRequest(const DescribeStop& r) { m_branches.describeStop(r.stop); }
 
 void LabHost::carryOutRequest(const Compare& r) {
     m_playback.pause();

@@ -67,7 +67,7 @@ void LabHost::carryOutRequest(const FetchScript& r) {
 }
 
 void LabHost::carryOutRequest(const FetchMoment& r) {
-    m_answers.emplace_back([take = r.take, moment = m_branches.moment(r.shipped)] { take(moment); });
+    m_answers.emplace_back([take = r.take, moment = m_branches.moment(r.shipped, r.until)] { take(moment); });
 }
 
 void LabHost::carryOutRequest(const KeepJournal& r) { m_journal.writeTo(r.write); }

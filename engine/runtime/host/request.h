@@ -41,7 +41,9 @@ struct PruneBranch { int id = 0; };                           ///< neither the l
 // See the functions of Branches that have these names.
 struct RemoveEnsemble { int id = 0; };
 struct RestoreEnsemble { int id = 0; };
-struct SwapEnsembles { int one = 0, other = 0; };
+struct SetTeaching { bool isTeaching = false; };
+struct SetOutline { LectureOutline outline; };
+struct DescribeStop { LectureStop stop; };
 /// That branch comes beside the shown one, to its moment. BranchInfo::kNone: the shown one goes on alone from where it is.
 struct Compare { int id = 0; };
 struct Vary { Variation variation; };                         ///< of the shown run, as a new branch beside it; or Notice::Kind::Refused
@@ -103,7 +105,7 @@ struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };
 struct FetchDocument { std::function<void(Document)> take; bool saves = false; };
 struct FetchScript { std::function<void(const std::string&)> take; };   ///< the shown branch alone
 struct FetchRun { std::function<void(std::shared_ptr<const Lab>)> take; };   ///< a copy of the shown run
-struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(SharedMoment)> take; };
+struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(SharedMoment)> take; std::optional<RunPlace> until = {}; };
 /// A four-letter word to a server of the shown run. `take` gets the reply as in FetchDocument.
 struct AskWord { ServerId server; std::string word; std::function<void(const std::string&)> take; };
 /// From now on `write` gets the text of the document, in the engine's thread: at once for what a person adds, and a few times a second while the run moves.
@@ -116,7 +118,7 @@ using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, M
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, FetchRun,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
                                 OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice, EndMotion, BeginReading,
-                                PlayToResult, SeekToResult, RemoveEnsemble, RestoreEnsemble, SwapEnsembles>;
+                                PlayToResult, SeekToResult, RemoveEnsemble, RestoreEnsemble, SetOutline, DescribeStop, SetTeaching>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

@@ -16,8 +16,9 @@ struct Option {
     /// Six options have room only if each is a name, such as "S1". ZabLab suggests no more than the usual number.
     static constexpr std::size_t kLeast = 2, kUsual = 4, kMost = 6;
     std::string text;
-    std::string belief;  ///< what leads to it, if its author takes it for wrong
-    Expect holds;        ///< at the reveal; without conditions: if no other option does
+    std::string belief;         ///< what leads to it, if its author takes it for wrong
+    Expect holds;               ///< at the reveal; without conditions: if no other option does
+    bool isNeverRight = false;  ///< Its author has marked it as wrong, whatever happens in the run.
     bool operator==(const Option&) const = default;
 };
 

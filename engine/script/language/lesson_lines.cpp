@@ -16,7 +16,8 @@ Option parseOption(LineReader& line) {
     if (line.acceptWord("believes")) option.belief = line.string(say::aSentence);
     if (!line.acceptWord("holds"))
         line.failExpected(option.belief.empty() ? say::oneOfWords("believes", "holds") : Phrase("holds"));
-    if (!line.acceptWord("otherwise")) option.holds = parseExpect(line);
+    option.isNeverRight = line.acceptWord("never");
+    if (!option.isNeverRight && !line.acceptWord("otherwise")) option.holds = parseExpect(line);
     return option;
 }
 
@@ -130,9 +131,11 @@ private:
     void takeOption(const Statement& s, const Option& option) {
         if (m_place != Place::AtQuestion) fail(s, say::followsLine("option", "ask"));
         if (m_options.size() == Option::kMost) fail(s, say::optionsFromTo(Option::kLeast, Option::kMost));
-        if (std::ranges::any_of(m_options,
-                                [&](const Option* o) { return o->text == option.text || o->holds == option.holds; }))
-            fail(s, say::optionStandsAlready);
+        const auto isSame = [&option](const Option* other) {
+            return other->text == option.text ||
+                   (other->holds == option.holds && !other->isNeverRight && !option.isNeverRight);
+        };
+        if (std::ranges::any_of(m_options, isSame)) fail(s, say::optionStandsAlready);
         m_options.push_back(&option);
     }
 

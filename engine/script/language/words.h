@@ -19,7 +19,7 @@ constexpr SimTime kLongestTime = sec(1000000);
 /// Of the runs that this lab saves: raised where the same lines mean something else than before. All older ones are read as they were meant.
 constexpr std::int64_t kRunVersion = 2;
 /// Of a file with several runs, their marks and their votes (engine/runs/document).
-constexpr std::int64_t kDocumentVersion = 5;
+constexpr std::int64_t kDocumentVersion = 6;
 constexpr std::int64_t kFirstDocumentVersion = 3;
 
 /// Ignores case, as the language does.

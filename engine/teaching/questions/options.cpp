@@ -37,6 +37,7 @@ std::variant<std::size_t, Phrase> optionThatHolds(const QuestionLines& lines, co
     std::optional<std::size_t> holds, otherwise;
     Phrase seen;
     for (std::size_t i = 0; i < lines.choices.size(); ++i) {
+        if (lines.choices[i].option->isNeverRight) continue;
         const Expect& conditions = lines.choices[i].option->holds;
         if (conditions.all.empty()) {
             otherwise = i;

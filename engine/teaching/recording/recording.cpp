@@ -135,6 +135,15 @@ std::int64_t RecordedRun::stepOf(const Moment& moment) const {
     return moment.steps + std::ranges::count_if(texts, [&](const Entry& text) { return text.at.steps < moment.steps; });
 }
 
+Moment RecordedRun::momentAt(std::int64_t step, SimTime time) const {
+    std::int64_t captions = 0;
+    for (const Entry& text : texts)
+        if (text.at.steps + captions < step) ++captions;
+    const auto next =
+        std::ranges::lower_bound(deeds, step - captions, {}, [](const UserAction& deed) { return deed.at.steps; });
+    return {step - captions, time, (next == deeds.end() ? end : next->at).past};
+}
+
 Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document) {
     constexpr std::int64_t kMostSteps = 2'000'000;
     auto parsed = parseScript(document, {});

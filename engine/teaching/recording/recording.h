@@ -79,6 +79,8 @@ struct RecordedRun {
     bool passes(const Moment& moment) const;
     /// Returns the step at which the run reaches that point, counting its captions.
     std::int64_t stepOf(const Moment& moment) const;
+    /// Returns the point that the run has reached at that step and time.
+    Moment momentAt(std::int64_t step, SimTime time) const;
 };
 
 /// Plays a document (ScriptPlayer::document, or any script) to its end. Returns the reason instead if the document

@@ -4,6 +4,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/shown_details.h"
+#include "engine/script/language/words.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/trace/verdict.h"
@@ -84,15 +85,18 @@ std::string entryLines(const Entry& entry, Say::Kind kind, bool withOptions) {
 Phrase problemOfChoices(const std::vector<Choice>& choices, const Scenario& scenario) {
     if (!choices.empty() && (choices.size() < Option::kLeast || choices.size() > Option::kMost))
         return say::draftOptionCount(Option::kLeast, Option::kMost);
-    std::vector<Expect> conditions;
+    std::vector<std::optional<Expect>> conditions;  // An option that is never right has none.
     for (std::size_t i = 0; i < choices.size(); ++i) {
         if (isBlank(choices[i].text)) return say::draftOptionIsEmpty(i + 1);
         if (isBlank(choices[i].holds)) return say::draftHasNoCondition(choices[i].text);
-        auto condition = conditionOf(choices[i].holds, scenario);
-        if (const auto* why = std::get_if<Phrase>(&condition)) return say::draftBadCondition(choices[i].text, *why);
-        conditions.push_back(std::move(std::get<Expect>(condition)));
+        conditions.emplace_back();
+        if (!script::sameWord(choices[i].holds, "never")) {
+            auto condition = conditionOf(choices[i].holds, scenario);
+            if (const auto* why = std::get_if<Phrase>(&condition)) return say::draftBadCondition(choices[i].text, *why);
+            conditions.back() = std::move(std::get<Expect>(condition));
+        }
         for (std::size_t j = 0; j < i; ++j)
-            if (choices[j].text == choices[i].text || conditions[j] == conditions[i])
+            if (choices[j].text == choices[i].text || (conditions[i] && conditions[j] == conditions[i]))
                 return say::draftSameOptions(j + 1, i + 1);
     }
     return {};

@@ -336,8 +336,8 @@ private slots:
         QCOMPARE(english(exploreText("servers 3\nexplore heals 1\nstart all\n").problem), std::string("There is nothing to heal: no cuts are allowed, and the script does not cut any links."));
         QVERIFY(exploreText("servers 3\nC1 lock /a\n").problem == Phrase(say::explorerKnowsNoSuchLine(2)));
         QVERIFY(!exploreText("servers 3\nstart all\nexpect leader\n").problem.empty());
-        const auto parsed = parseScript("version 6\nservers 3\n", "x.lab");
-        QCOMPARE(std::get<ScriptError>(parsed).text(), std::string("x.lab:1:9: this file was saved by a newer version of ZabLab: it uses format version 6, but this release supports only up to version 5"));
+        const auto parsed = parseScript("version 7\nservers 3\n", "x.lab");
+        QCOMPARE(std::get<ScriptError>(parsed).text(), std::string("x.lab:1:9: this file was saved by a newer version of ZabLab: it uses format version 7, but this release supports only up to version 6"));
     }
 };
 

@@ -16,6 +16,7 @@ struct StopIds {
     QString operator()(const ProblemStop& stop) const {
         return QStringLiteral("skills/") + QString::fromUtf8(skillId(stop.exercise.skill));
     }
+    QString operator()(QuestionStop stop) const { return QStringLiteral("question/%1").arg(stop.index); }
     QString operator()(const StudyRecord::Item& item) const {
         const QString script = (*this)(item.lesson) + u'/';
         const QStringList ids = TextIds::shipped().idsOf(QString::fromStdString(item.question->text));
@@ -38,21 +39,30 @@ CourseMove goForward(Course course, const RunAtStop& run, bool isSingleStep) {
 CourseMove goBackward(Course course, const RunAtStop& run, bool isSingleStep) {
     using enum CourseRequest;
     if (!run.isAtQuestion) return {std::move(course), isSingleStep ? OrdinaryStep : BackToQuestion};
-    if (course.place == 0) return {std::move(course), Nothing};
-    --course.place;
-    course.isOver = false;
-    return {std::move(course), OpenAtAnswer};
+    return afterGoingBack(std::move(course));
 }
 
 }  // namespace
 
 QString idOf(const CourseStop& stop) { return std::visit(StopIds(), stop); }
 
+std::optional<CourseStop> builtInStop(const QString& id) {
+    if (id.startsWith(u"guide/")) {
+        const GuideEntry* entry = guideEntryNamed(id.section(u'/', 1));
+        return entry ? std::optional<CourseStop>(entry) : std::nullopt;
+    }
+    std::vector<const CourseLesson*> lessons = storiesAndLessons();
+    lessons.push_back(&courseTour());
+    const auto lesson = std::ranges::find(lessons, id, StopIds());
+    return lesson == lessons.end() ? std::nullopt : std::optional<CourseStop>(*lesson);
+}
+
 CourseMove afterKey(Course course, const RunAtStop& run, CourseKey key) {
     const bool goesBack = key == CourseKey::Back || key == CourseKey::StepBack;
     const bool isSingleStep = key == CourseKey::Step || key == CourseKey::StepBack;
     course.waitingKey.reset();
-    if (goesBack && (!run.playsToAnswer || run.isWhatIf)) return {std::move(course), CourseRequest::OrdinaryStep};
+    const bool staysInRun = run.isWhatIf || (!run.playsToAnswer && !run.isAtQuestion);
+    if (goesBack && staysInRun) return {std::move(course), CourseRequest::OrdinaryStep};
     if (run.isLate) {
         course.waitingKey = key;
         return {std::move(course), CourseRequest::Nothing};
@@ -65,6 +75,13 @@ CourseMove afterLeavingStop(Course course) {
     if (!course.isOver) ++course.place;
     const CourseRequest request = course.isOver ? CourseRequest::End : CourseRequest::OpenStop;
     return {std::move(course), request};
+}
+
+CourseMove afterGoingBack(Course course) {
+    if (course.place == 0) return {std::move(course), CourseRequest::Nothing};
+    --course.place;
+    course.isOver = false;
+    return {std::move(course), CourseRequest::OpenAtAnswer};
 }
 
 QString placeText(const Course& course) {

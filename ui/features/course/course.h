@@ -18,11 +18,18 @@ struct ProblemStop {
     int casesBefore = 0;  ///< The student had solved so many cases of its skill in a row.
 };
 
-/// A lesson, an entry of the study guide, a problem, or one question of a lesson.
-using CourseStop = std::variant<const CourseLesson*, const GuideEntry*, ProblemStop, StudyRecord::Item>;
+/// A question of the lecturer's is known by its place in the document's outline.
+struct QuestionStop {
+    std::size_t index = 0;
+};
+
+/// A lesson, an entry of the study guide, a problem, one question of a lesson, or one of the lecturer's.
+using CourseStop = std::variant<const CourseLesson*, const GuideEntry*, ProblemStop, StudyRecord::Item, QuestionStop>;
 
 /// It stays the same in another language and another release, such as "guide/split-brain".
 QString idOf(const CourseStop& stop);
+/// Returns the lesson or the entry of the study guide with this id, if this release has one.
+std::optional<CourseStop> builtInStop(const QString& id);
 
 struct StopVotes {
     std::vector<int> counts = {};
@@ -42,6 +49,7 @@ struct Course {
         Round,     ///< a round of practice, or a review
         Drill,     ///< one problem, after which comes another of its skill
         Lessons,   ///< from the end of a lesson, through its problems, to the next lesson
+        Lecture,   ///< the outline of the document
     };
 
     Kind kind = Kind::Note;
@@ -61,7 +69,7 @@ struct Course {
     /// A side trip does not end such a course. Any other is made again wherever it is needed.
     bool outlastsSideTrips() const { return kind != Kind::Drill && kind != Kind::Lessons; }
     /// A click on an option is the student's own answer, unless a class is watching.
-    bool gradesClicks() const { return kind != Kind::Note && (kind != Kind::Lessons || path); }
+    bool gradesClicks() const { return kind != Kind::Note && kind != Kind::Lecture && (kind != Kind::Lessons || path); }
 };
 
 /// How the run of the present stop stands.
@@ -70,7 +78,7 @@ struct RunAtStop {
     bool playsToAnswer = false;
     bool isLate = false;  ///< The engine has not answered the last request, so the rest is out of date.
     bool isPlaying = false;
-    bool isAtQuestion = false;
+    bool isAtQuestion = false;  ///< The run is at the start of the stop, so Back leaves it.
     bool isAnswered = false;
     bool isWhatIf = false;  ///< The user has acted, so this is not the prepared run.
     bool awaitsResult = false;
@@ -96,6 +104,8 @@ struct CourseMove {
 CourseMove afterKey(Course course, const RunAtStop& run, CourseKey key);
 /// Goes to the next stop, or to the end, whether the present one is answered or not.
 CourseMove afterLeavingStop(Course course);
+/// Goes to the answer of the stop before, if there is one.
+CourseMove afterGoingBack(Course course);
 
 /// Returns "Watchers · 7 of 9" or "3 of 10", or an empty string if the course has no place worth telling.
 QString placeText(const Course& course);

@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kCourseFormat = 1;
 /// These are in the order of Course::Kind.
-constexpr std::array kCourseKinds{"note", "self-test", "retry", "round", "drill", "lessons"};
+constexpr std::array kCourseKinds{"note", "self-test", "retry", "round", "drill", "lessons", "lecture"};
 
 QString jsonText(std::string_view text) { return QString::fromUtf8(text); }
 std::string textOfJson(const QJsonValue& value) { return value.toString().toStdString(); }
@@ -78,16 +78,13 @@ ProblemStop problemStopOfJson(Skill skill, const QJsonValue& json) {
 
 std::optional<CourseStop> stopOfJson(const QJsonValue& json) {
     const QString id = json[u"id"].toString(), name = id.section(u'/', 1);
-    if (id.startsWith(u"guide/")) {
-        const GuideEntry* entry = guideEntryNamed(name);
-        return entry ? std::optional<CourseStop>(entry) : std::nullopt;
-    }
+    if (std::optional<CourseStop> builtIn = builtInStop(id)) return builtIn;
+    if (id.startsWith(u"question/")) return QuestionStop{name.toUInt()};
     if (const std::optional<Skill> skill = skillNamed(name.toStdString()); skill && id.startsWith(u"skills/"))
         return problemStopOfJson(*skill, json);
     std::vector<const CourseLesson*> lessons = storiesAndLessons();
     lessons.push_back(&courseTour());
     for (const CourseLesson* lesson : lessons) {
-        if (idOf(lesson) == id) return lesson;
         for (const CourseLesson::Asked& question : lesson->questions)
             if (const StudyRecord::Item item{lesson, &question}; idOf(item) == id) return item;
     }

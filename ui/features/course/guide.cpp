@@ -102,6 +102,12 @@ QString judgmentText(const ClaimGrade& grade) {
                           QCoreApplication::translate("Guide", "Examiners expect it, but it has an exception.")});
 }
 
+QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade) {
+    if (grade.truth == Truth::Right) return paragraphText({truthSentence(grade.truth), guideWords(claim.answer)});
+    return paragraphText({judgmentText(grade),
+                          QCoreApplication::translate("Guide", "Write instead: %1").arg(guideWords(grade.correction))});
+}
+
 QString gradingRule() {
     return QCoreApplication::translate(
         "Guide",

@@ -96,6 +96,8 @@ QString truthWord(Truth truth);
 QString truthSentence(Truth truth);
 /// Returns truthSentence(), and what an examiner expects if that differs.
 QString judgmentText(const ClaimGrade& grade);
+/// Returns the verdict with the correction, or with the reason if the claim is right.
+QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade);
 /// What right, half right and wrong mean.
 QString gradingRule();
 

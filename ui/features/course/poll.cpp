@@ -12,10 +12,10 @@ namespace zab {
 Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
     : QObject(parent), m_client(client), m_feed(feed) {
     static_assert(kMostOptions == Option::kMost);
-    connect(&feed, &TraceFeed::batchArrived, this,
-            [this, &feed] { follow(m_claim ? m_claim->asking : feed.progress().asking); });
+    connect(&feed, &TraceFeed::batchArrived, this, [this] { follow(asked()); });
     connect(&client, &LabClient::runOpened, this, [this] {
         m_claim.reset();
+        m_own.reset();
         follow({});
     });
     connect(&client, &LabClient::startedOver, this, [this] {
@@ -27,7 +27,16 @@ Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
 void Poll::setClaim(const std::optional<Claim>& claim) {
     if (!claim && !m_claim) return;
     m_claim = claim;
-    follow(claim ? claim->asking : m_feed.progress().asking);
+    follow(asked());
+}
+
+void Poll::setOwnQuestion(const std::optional<Asking>& asking) {
+    if (std::exchange(m_own, asking) != asking) follow(asked());
+}
+
+std::optional<Asking> Poll::asked() const {
+    if (m_claim) return m_claim->asking;
+    return m_own ? m_own : m_feed.progress().asking;
 }
 
 const Problem::Asked* Poll::ofProblem() const {

@@ -37,6 +37,11 @@ public:
     /// The option is not the right one, but it can be defended.
     bool isAlsoAccepted(std::size_t option) const { return m_claim && m_claim->alsoAccepted == option; }
 
+    /// A question of the lecturer's is not asked by its run either. Its votes are kept in the document.
+    void setOwnQuestion(const std::optional<Asking>& asking);
+    /// Only a question that its run asks knows the event that has decided it.
+    bool hasEvidence() const { return question() && !m_claim && !m_own; }
+
     /// Says which problem the document is, if any.
     void setProblem(std::optional<Problem> problem) { m_problem = std::move(problem); }
     const Problem* problem() const { return m_problem ? &*m_problem : nullptr; }
@@ -80,13 +85,14 @@ private:
 
         int total() const;
     };
+    std::optional<Asking> asked() const;
     void follow(const std::optional<Asking>& asking);
     /// Stores the changed votes in the document.
     void noteVotes();
 
     LabClient& m_client;
     const TraceFeed& m_feed;
-    std::optional<Asking> m_asking;
+    std::optional<Asking> m_asking, m_own;
     std::optional<Claim> m_claim;
     std::optional<Problem> m_problem;
     std::map<std::weak_ptr<const Question>, Tally, std::owner_less<>> m_tallies;

@@ -3,6 +3,7 @@
 
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/simulator/verdicts/clauses.h"
+#include "ui/features/course/lecture_course.h"
 #include "ui/features/export/page_writer.h"
 #include "ui/features/export/question_sections.h"
 #include "ui/words/text/engine_text.h"
@@ -13,6 +14,41 @@ namespace zab {
 
 namespace {
 
+/// A part is a built-in stop, or some sections of a chapter that follow each other.
+struct HandoutPart {
+    const Chapter* chapter = nullptr;
+    std::vector<QuestionSection> sections = {};
+    bool beginsChapter = true;
+    LectureStop builtIn = {};
+};
+
+/// The stops are in the order of the outline. Other chapters come before them if they were made before.
+std::vector<HandoutPart> partsOf(const Lecture& lecture) {
+    std::multimap<std::size_t, HandoutPart> stops;
+    std::vector<HandoutPart> parts, later;
+    for (const Chapter& chapter : lecture.chapters) {
+        std::vector<QuestionSection> sections = questionSectionsOf(chapter);
+        const auto first = std::ranges::find_if(sections, [](const auto& one) { return one.stop.has_value(); });
+        if (first == sections.end()) {
+            (stops.empty() ? parts : later).push_back({&chapter, std::move(sections)});
+            continue;
+        }
+        HandoutPart* part = &stops.emplace(first->stop.value_or(0), HandoutPart{&chapter})->second;
+        for (QuestionSection& section : sections) {
+            if (section.stop && &section != &*first)
+                part = &stops.emplace(*section.stop, HandoutPart{&chapter, {}, false})->second;
+            part->sections.push_back(std::move(section));
+        }
+    }
+    for (std::size_t index = 0; const LectureStop& stop : lecture.outline) {
+        if (!stop.builtIn.empty()) stops.emplace(index, HandoutPart{.builtIn = stop});
+        ++index;
+    }
+    for (auto& [index, part] : stops) parts.push_back(std::move(part));
+    std::ranges::move(later, std::back_inserter(parts));
+    return parts;
+}
+
 class HandoutWriter : PageWriter {
 public:
     using PageWriter::PageWriter;
@@ -20,11 +56,12 @@ public:
     std::vector<Picture> write(const Lecture& lecture, const Pulse& pulse) {
         const QString title = handoutTitleOf(lecture);
         addText(title, FontRole::Strong, Ink::Text, kTitlePixels);
-        for (const Chapter& chapter : lecture.chapters) {
-            if (!pulse(static_cast<double>(&chapter - lecture.chapters.data()) /
-                       static_cast<double>(lecture.chapters.size())))
-                break;
-            addChapter(chapter, handoutHeadingOf(chapter, lecture));
+        const std::vector<HandoutPart> parts = partsOf(lecture);
+        for (std::size_t i = 0; i < parts.size() && pulse(static_cast<double>(i) / static_cast<double>(parts.size()));
+             ++i) {
+            const HandoutPart& part = parts[i];
+            if (!part.chapter) addBuiltIn(part.builtIn);
+            else addChapter(part, handoutHeadingOf(*part.chapter, lecture));
         }
         addLines(lecture.closingWords());
         return takePages(title);
@@ -38,16 +75,30 @@ private:
         }
     }
 
-    void addChapter(const Chapter& chapter, const QString& heading) {
-        const std::vector<QuestionSection> sections = questionSectionsOf(chapter);
+    void addBuiltIn(const LectureStop& stop) {
+        addText(titleOf(stop), FontRole::Strong, Ink::Accent, kHeadingPixels);
+        const std::optional<CourseStop> known = builtInStop(QString::fromStdString(stop.builtIn));
+        if (const auto* lesson = known ? std::get_if<const CourseLesson*>(&*known) : nullptr; lesson && (*lesson)->idea)
+            addText(courseText((*lesson)->idea), FontRole::Body, Ink::Text, kBodyPixels);
+        if (const auto* entry = known ? std::get_if<const GuideEntry*>(&*known) : nullptr)
+            if (const std::optional<ClaimGrade>& grade = (*entry)->grade)
+                addText(verdictOnClaim(**entry, *grade), FontRole::Body, Ink::Text, kBodyPixels);
+        endBlock();
+        addGap(kGap);
+    }
+
+    void addChapter(const HandoutPart& part, const QString& heading) {
+        const Chapter& chapter = *part.chapter;
+        const std::vector<QuestionSection>& sections = part.sections;
         const bool hasResults = experimentsAmong(chapter.stops) > 0 || !sections.empty();
-        bool isFirst = true;
+        bool isFirst = part.beginsChapter;
         const auto addHeading = [&] {
             if (!std::exchange(isFirst, false)) return;
             addText(heading, FontRole::Strong, Ink::Text, kHeadingPixels);
             addText(QString::fromStdString(chapter.branch().note), FontRole::Body, Ink::TextSoft, kSmallPixels);
         };
         for (const Stop& stop : chapter.stops) {
+            if (!part.beginsChapter) break;
             if (!sections.empty() && !precedesQuestions(stop, chapter)) continue;
             const bool isOnlyEnd =
                 !hasResults && !chapter.branch().tells && &stop == &chapter.stops.back() && !hasPages();
@@ -66,6 +117,7 @@ private:
         if (!section.question.isEmpty())
             addText(filled(ExportText::tr("Question %1: %2"), {QString::number(++m_questions), section.question}),
                     FontRole::Strong, Ink::Accent, kHeadingPixels);
+        addOptions(section.details.options, section.details.right);
         for (const QuestionSection::Answer& answer : section.answers) {
             addLeadingLines(answer.before);
             addPictureAndAnswer(answer.panel->still);

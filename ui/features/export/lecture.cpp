@@ -120,6 +120,8 @@ std::vector<BranchInfo> branchesToTell(const Progress& progress) {
         progress.branch.parent == BranchInfo::kNone && !progress.attempt)
         std::erase(all, progress.branch);
     std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });
+    const std::map<int, int> roots = ensembleIdsOf(progress.branches);
+    sortByOutline(all, progress.outline, [&roots](const BranchInfo& branch) { return roots.at(branch.id); });
     return all;
 }
 
@@ -254,6 +256,7 @@ Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Pr
     }
     std::stable_partition(lecture.chapters.begin(), lecture.chapters.end(),
                           [](const Chapter& chapter) { return !chapter.isOfEarlierClass; });
+    if (!range) lecture.outline = opened.outline;
     lecture.remarks = exportedRun.remarks();
     return lecture;
 }

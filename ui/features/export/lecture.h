@@ -43,6 +43,7 @@ struct Lecture {
     static constexpr std::size_t kMostResults = 120;
 
     std::vector<Chapter> chapters;
+    LectureOutline outline;              ///< This is empty if the lecture covers only a range.
     std::vector<BranchFailure> remarks;  ///< as ExportedRun::remarks
 
     /// Whether the lecture includes every key moment.

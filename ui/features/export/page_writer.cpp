@@ -33,6 +33,12 @@ void PageWriter::addText(const QString& words, FontRole role, Ink ink, int pixel
     m_block.size.rheight() += pixels / 2.0;
 }
 
+void PageWriter::addOptions(const std::vector<std::string>& options, std::optional<std::size_t> right) {
+    for (std::size_t i = 0; i < options.size(); ++i)
+        addText((i == right ? QStringLiteral("☒ ") : QStringLiteral("☐ ")) + QString::fromStdString(options[i]),
+                i == right ? FontRole::Strong : FontRole::Body, Ink::Text, kBodyPixels);
+}
+
 void PageWriter::endBlock() {
     if (m_pages.empty() || (m_block.size.height() > 0 && m_top + m_block.size.height() > m_page.height() - kMargin)) {
         m_pages.push_back({m_page, m_look.theme.color(Ink::Surface)});

@@ -17,7 +17,10 @@ public:
 
     /// A long text may continue on the next page.
     void addText(const QString& words, FontRole role, Ink ink, int pixels);
+    /// Each option gets a line and a box. The box of the right one is marked.
+    void addOptions(const std::vector<std::string>& options, std::optional<std::size_t> right);
     void addPicture(const Batch& still, int height = kPictureHeight);
+    void addRoomToWrite() { m_block.size.rheight() += 4 * kBodyPixels; }
     void addGap(double height) { m_top += height; }
     /// What has been added since the last call stays together on one page.
     void endBlock();

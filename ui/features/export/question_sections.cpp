@@ -103,14 +103,26 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
     if (chapter.questions.empty()) return {};
     std::vector<QuestionSection> sections;
     const std::vector<std::vector<const Panel*>> owned = panelsByQuestion(chapter);
+    const LectureOutline& outline = chapter.stops.front().still.progress.outline;
+    const int run = chapter.branch().id;
+    QStringList lines;
     for (std::size_t i = 0; i < owned.size(); ++i) {
         const OwnQuestion& question = chapter.questions[i];
+        // What lies between a dismissed question and the next one prepares that one, and answers nothing.
+        const auto isEdited = [](const Panel* panel) { return panel->result.hasOwnWork(); };
+        if (question.text.empty() && i + 1 < owned.size() && std::ranges::none_of(owned[i], isEdited)) {
+            for (const Panel* panel : owned[i]) lines << smallLinesOf(*panel);
+            continue;
+        }
         const std::vector<const Panel*> answers = answersAmong(owned[i], question);
         const bool isInChapter =
             chapter.range.from.step <= question.start.step && question.start.step <= chapter.range.to.step;
         if (answers.empty() && (!question.results.empty() || !isInChapter || question.text.empty())) continue;
         QuestionSection section{QString::fromStdString(question.text)};
-        QStringList lines;
+        const auto stop =
+            std::ranges::find_if(outline, [&](const LectureStop& one) { return question.isAskedBy(one, run); });
+        if (stop != outline.end()) section.stop = static_cast<std::size_t>(stop - outline.begin());
+        section.details = question.detailsIn(outline, run);
         if (sections.empty() && chapter.startingState) lines << startingStateLine(*chapter.startingState);
         for (const Panel* panel : owned[i]) {
             if (std::ranges::count(answers, panel) == 0) {
@@ -122,7 +134,7 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
             untitled.result.choice.title.clear();
             section.answers.push_back({panel, std::exchange(lines, {privateNoteOf(*panel)}), untitled.otherTopics()});
         }
-        section.after = lines;
+        section.after = std::exchange(lines, {});
         sections.push_back(std::move(section));
     }
     return sections;

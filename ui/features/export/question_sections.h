@@ -12,9 +12,11 @@ struct QuestionSection {
         QStringList before = {}, otherTopics = {};
     };
 
-    QString question;                  ///< This is empty for what the lecturer did after dismissing a question.
+    QString question;                  ///< This is empty for what the lecturer did after dismissing the last question.
     std::vector<Answer> answers = {};  ///< A question that was left open has none.
     QStringList after = {};
+    StopDetails details = {};
+    std::optional<std::size_t> stop = {};  ///< This is its index in the outline. A what-if has none.
 };
 
 /// A question has no section if its results are omitted, or if another chapter tells them.

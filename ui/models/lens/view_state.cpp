@@ -68,6 +68,22 @@ private:
     ClientId client() { return ClientId{id(kMostClients)}; }
     double fraction() { return std::clamp(static_cast<double>(number()) / 1000, 0.0, 1.0); }
 
+    RunPlace place() {
+        const std::int64_t step = std::max<std::int64_t>(number(), 0);
+        return {step, SimTime{std::max<std::int64_t>(number(), 0)}};
+    }
+    std::string line() { return QString::fromStdString(text()).simplified().toStdString(); }
+
+    ViewState::Asked asked() {
+        ViewState::Asked asked{.text = line(), .details = {}, .start = place(), .cursor = place()};
+        const auto options = static_cast<std::size_t>(number()), right = static_cast<std::size_t>(number());
+        if (options < StopDetails::kLeastOptions || options > StopDetails::kMostOptions || right >= options)
+            return asked;
+        asked.details.right = right;
+        while (asked.details.options.size() < options) asked.details.options.push_back(line());
+        return asked;
+    }
+
     bool readSelection(const QByteArray& word, Selection& s) {
         if (word == "select") s.kind = selectionKindNamed(take());
         else if (word == "server") s.server = server();
@@ -92,6 +108,7 @@ private:
         if (word == "details") view.details = true;
         if (word == "everything") view.showsEverything = true;
         if (word == "entry") view.entry = text();
+        if (word == "asks") view.asked = asked();
         if (word == "courses") view.courses = text();
         if (word == "panel") view.panel = text();
         if (word == "axis")
@@ -136,6 +153,12 @@ std::string formatView(const ViewState& view) {
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (!view.entry.empty()) add("entry", asOneWord(view.entry));
     if (!view.courses.empty()) add("courses", asOneWord(view.courses));
+    if (const std::optional<ViewState::Asked>& asked = view.asked) {
+        add("asks", asOneWord(asked->text));
+        for (const RunPlace place : {asked->start, asked->cursor}) words << number(place.step) << number(place.time.us);
+        words << number(asked->details.options.size()) << number(asked->details.right);
+        for (const std::string& option : asked->details.options) words << asOneWord(option);
+    }
     if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
     return words.join(' ').toStdString();
 }

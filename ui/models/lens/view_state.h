@@ -2,6 +2,7 @@
 // What is looked at in a window, as a value that a document or a moment takes along.
 #pragma once
 
+#include "engine/runs/document/outline.h"
 #include "ui/models/lens/lens.h"
 
 #include <QPointF>
@@ -20,6 +21,14 @@ struct ViewState {
         bool operator==(const Axis&) const = default;
     };
 
+    /// A share code has no bookmarks, so it brings the lecturer's question along. Its run goes on to the answer.
+    struct Asked {
+        std::string text;
+        StopDetails details;  ///< The note is private, so it is never written.
+        RunPlace start, cursor;
+        bool operator==(const Asked&) const = default;
+    };
+
     Selection selection;
     ServerId treeServer{1};
     bool pings = false;
@@ -33,6 +42,7 @@ struct ViewState {
     bool details = false;          ///< the details drawer is open
     bool showsEverything = false;  ///< also the details that the lesson leaves out
     std::optional<Axis> axis;
+    std::optional<Asked> asked;
     std::set<ServerId> cleared;  ///< see StageOptions::cleared
 
     bool operator==(const ViewState&) const = default;

@@ -2,10 +2,13 @@
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
 
 #include "engine/core/base/find.h"
+#include "engine/runs/document/bookmark_texts.h"
+#include "engine/runs/document/result_choices.h"
 #include "engine/runs/document/sandbox.h"
 #include "engine/runs/playback/own_questions.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/features/course/lecture_course.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/documents.h"
@@ -100,6 +103,24 @@ std::vector<LessonDraft::Excerpt> excerptsOfRun(const Trace& trace, const Progre
         if (letter > 0 && first < end && !span.main().isLater) found.push_back({title, first, end, true});
     }
     return found;
+}
+
+/// A lesson's question ends with its answer, so one without a result is left out.
+std::vector<std::pair<RunPlace, recording::Entry>> entriesOfOwnQuestions(const Trace& trace, const Progress& progress) {
+    const BranchInfo& run = progress.branch;
+    std::vector<std::pair<RunPlace, recording::Entry>> entries;
+    if (!hasOwnQuestions(run)) return entries;
+    for (const OwnQuestion& question : ownQuestionsOf(resultsOf(trace, progress.start.step, run), trace, run)) {
+        const StopDetails details = question.detailsIn(progress.outline, run.id);
+        if (question.text.empty() || !question.lastAnswer()) continue;
+        recording::Entry asked{Say::Kind::Question, {}, question.text, details.note};
+        for (const std::string& option : details.options)
+            asked.choices.push_back({option, asked.choices.size() == details.right ? "otherwise" : "never"});
+        entries.emplace_back(question.start, std::move(asked));
+        entries.push_back({placeOf(*question.lastAnswer()),
+                           {Say::Kind::Reveal, {}, answerWordsOf(question, run, progress.myIds).toStdString()}});
+    }
+    return entries;
 }
 
 }  // namespace
@@ -203,6 +224,7 @@ void LessonDraft::onBatch() {
     if (m_fetches || !isBehindTheRun()) return finishWishes();
     m_home = m_bench.feed.progress().branch;
     m_excerpts = excerptsOfRun(m_bench.feed.trace(), m_bench.feed.progress());
+    m_ownEntries = entriesOfOwnQuestions(m_bench.feed.trace(), m_bench.feed.progress());
     m_fetches = true;
     m_bench.client.post(FetchScript{[self = QPointer(this)](const std::string& script) {
         if (self) self->takeScript(script);
@@ -240,6 +262,11 @@ void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> r
         m_items.clear();
         for (std::size_t i = 0; !isOwn && i < m_recordedRun->texts.size(); ++i)
             m_items.push_back({++m_lastId, inReadersLanguage(m_recordedRun->texts[i])});
+        for (auto [place, entry] : m_ownEntries) {
+            entry.at = m_wholeRun->momentAt(place.step, place.time);
+            const auto row = static_cast<std::ptrdiff_t>(recording::placeFor(entriesOfItems(m_items), entry));
+            m_items.insert(m_items.begin() + row, {++m_lastId, std::move(entry)});
+        }
     }
     review();
     emit changed();

@@ -122,6 +122,8 @@ private:
     std::vector<Item> m_items, m_undone;
     std::shared_ptr<const recording::RecordedRun> m_wholeRun, m_recordedRun;
     std::vector<Excerpt> m_excerpts;
+    /// An untouched draft begins with the lecturer's questions and their answers.
+    std::vector<std::pair<RunPlace, recording::Entry>> m_ownEntries;
     std::optional<Excerpt> m_chosen;
     BranchInfo m_home;  ///< This is the lesson's branch as it was when its document was requested.
     std::optional<recording::Moment> m_goingTo;

@@ -5,9 +5,11 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/features/export/worksheet_pages.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/features/worksheet/worksheet_file.h"
 #include "ui/widgets/controls/save_dialog.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
@@ -43,12 +45,12 @@ std::optional<Worksheet> continueWorksheet(Slices<Worksheet>& next, const std::s
 
 WorksheetAction::WorksheetAction(Shell& shell)
     : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_window(shell.window) {
-    shell.actions.add(
-        {.id = "worksheet",
-         .label = QT_TRANSLATE_NOOP("Shell", "Create a worksheet…"),
-         .tip = QT_TRANSLATE_NOOP("Shell", "Turns this run into a worksheet for students, with an answer key"),
-         .menu = {"tools", 21}},
-        [this] { choose(); });
+    shell.actions.add({.id = "worksheet",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Create a worksheet…"),
+                       .tip = QT_TRANSLATE_NOOP(
+                           "Shell", "Turns this run or lecture into a worksheet for students, with an answer key"),
+                       .menu = {"tools", 21}},
+                      [this] { choose(); });
 }
 
 QString WorksheetAction::keyPathOf(const QString& path) {
@@ -86,6 +88,10 @@ void WorksheetAction::begin(const QString& path) {
     m_path = path;
     m_file = m_bench.client.script().file;
     m_shell.actions.action("worksheet").setEnabled(false);
+    // A lesson or a run that is no part of the lecture gets its own worksheet.
+    if (m_shell.part<LectureLead>().shownIndex() ||
+        (!m_shell.progress().outline.empty() && m_shell.progress().branch.end == SimTime()))
+        return m_shell.documents.fetchText([this](const QByteArray& document) { takeLecture(document); });
     m_bench.client.ask(FetchScript{[this](const std::string& script) { takeScript(script); }});
 }
 
@@ -99,25 +105,47 @@ void WorksheetAction::takeScript(const std::string& script) {
     });
 }
 
-/// Writes both files in one call. Layout is fast, and this way the language cannot change between the two.
+void WorksheetAction::takeLecture(const QByteArray& text) {
+    Document document = std::get<Document>(parseDocument(text.toStdString(), m_file));
+    m_job.start([this, next = lectureSheetInSlices(std::move(document))](Job::Control& control) -> Job::Then {
+        if (control.shouldStop) return [] {};
+        try {
+            std::optional<LectureSheet> made = next();
+            if (!made) return {};
+            return [this, sheet = std::move(*made)] {
+                writeBoth([&sheet](SheetSide side, const QString& file) { return writeWorksheet(sheet, side, file); },
+                          {});
+            };
+        } catch (const BrokenPromise& e) {
+            return [this, why = QString::fromUtf8(e.what())] {
+                fail(tr("Cannot create a worksheet from this run: %1").arg(why));
+            };
+        }
+    });
+}
+
 void WorksheetAction::finish(const Worksheet& sheet) {
-    const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
-    QString failure;
-    for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)}) {
-        if (sheet.isBadInput || !failure.isEmpty()) break;
-        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty())
-            failure = tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason);
-    }
-    m_shell.actions.action("worksheet").setEnabled(true);
     // The message omits the line number, which refers to the generated document and not to the user's file.
     const QString flaw = engineSentence(
         sheet.scenario.ensemble.myIds.in(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem));
-    if (sheet.isBadInput) failure = tr("Cannot create a worksheet from this run: %1").arg(flaw);
-    if (!failure.isEmpty()) {
-        m_shell.messages.complain("worksheet", failure);
-        emit failed(failure);
-        return;
-    }
+    if (sheet.isBadInput) return fail(tr("Cannot create a worksheet from this run: %1").arg(flaw));
+    writeBoth([&sheet](SheetSide side, const QString& file) { return writeWorksheet(sheet, side, file); }, flaw);
+}
+
+void WorksheetAction::fail(const QString& sentence) {
+    m_path.clear();
+    m_shell.actions.action("worksheet").setEnabled(true);
+    m_shell.messages.complain("worksheet", sentence);
+    emit failed(sentence);
+}
+
+// Both files are written in one call, so that the language cannot change between the two.
+void WorksheetAction::writeBoth(const std::function<QString(SheetSide, const QString&)>& write, const QString& flaw) {
+    const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
+    for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)})
+        if (const QString reason = write(side, file); !reason.isEmpty())
+            return fail(tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason));
+    m_shell.actions.action("worksheet").setEnabled(true);
     const QString done =
         tr("Saved the worksheet as %1 and the answer key as %2.")
             .arg(shownPath(path), canWriteOver(keyPath) ? QFileInfo(keyPath).fileName() : shownPath(keyPath));

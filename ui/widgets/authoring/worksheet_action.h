@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/runtime/host/job.h"
+#include "ui/features/worksheet/worksheet_html.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>
@@ -37,7 +38,11 @@ private:
     void choose();
     void begin(const QString& path);
     void takeScript(const std::string& script);
+    void takeLecture(const QByteArray& document);
     void finish(const Worksheet& sheet);
+    /// `write` returns the reason if it fails. `flaw` is what the lecturer should check in the key.
+    void writeBoth(const std::function<QString(SheetSide, const QString&)>& write, const QString& flaw);
+    void fail(const QString& sentence);
 
     Shell& m_shell;
     Workbench m_bench;

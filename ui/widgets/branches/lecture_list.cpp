@@ -2,14 +2,18 @@
 #include "ui/widgets/branches/lecture_list.h"
 
 #include "engine/core/base/find.h"
+#include "ui/features/course/lecture_course.h"
+#include "ui/widgets/branches/stop_picker.h"
 #include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/playback/question_walk.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/results/result_chooser.h"
 #include "ui/widgets/shell/shell.h"
 
-#include <QBoxLayout>
 #include <QEvent>
+#include <QGridLayout>
+#include <QInputDialog>
 #include <QListWidget>
 #include <QMenu>
 #include <QMouseEvent>
@@ -19,9 +23,9 @@
 namespace zab {
 namespace {
 
-QString shortTextOf(const StoredQuestion& question) {
+QString shortTitleOf(const LectureStop& stop) {
     constexpr qsizetype kLongest = 60;
-    const QString text = QString::fromStdString(question.text).simplified();
+    const QString text = titleOf(stop);
     return text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text;
 }
 
@@ -32,18 +36,27 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
     m_list->setWordWrap(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setLayoutMode(QListView::Batched);
     m_list->setFocusPolicy(Qt::TabFocus);  // A click must not take the stepping keys away from the run.
     m_list->setContextMenuPolicy(Qt::CustomContextMenu);
-    QMenu& menu = shell.actions.menu("lecture");
+    QMenu& menu = shell.actions.menu("lecture.edits");
     m_edit->setObjectName(QStringLiteral("editLecture"));
     m_edit->setMenu(&menu);
+    auto* buttons = new QVBoxLayout;
+    buttons->setSpacing(2);
+    for (const char* id : {"lecture.add", "lecture.earlier", "lecture.later"})
+        buttons->addWidget(new FrameButton(shell.actions.action(id)));
+    buttons->addWidget(m_edit);
+    buttons->addStretch();
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->addWidget(m_list, 1);
-    row->addWidget(m_edit, 0, Qt::AlignTop);
+    row->addLayout(buttons);
 
     m_list->viewport()->installEventFilter(this);
-    connect(m_list, &QListWidget::itemActivated, this, &LectureList::goToRow);
+    connect(m_list, &QListWidget::activated, this, [&shell](const QModelIndex& index) {
+        shell.part<LectureLead>().goTo(static_cast<std::size_t>(index.row()));
+    });
     connect(m_list, &QListWidget::itemSelectionChanged, &shell.actions, &Actions::refresh);
     connect(m_list, &QWidget::customContextMenuRequested, this,
             [this, &menu](QPoint place) { menu.popup(m_list->viewport()->mapToGlobal(place)); });
@@ -56,88 +69,94 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
     hide();
 }
 
-void LectureList::goToRow(const QListWidgetItem* item) {
-    const Row chosen = m_rows.at(item->data(Qt::UserRole).toUInt());
-    m_shell.part<QuestionWalk>().goTo(runOf(chosen), chosen.question.step());
-}
-
-// A heading stands for the first question of its example. A right click leaves the wall alone, because the highlight
-// would follow it while the menu is open.
+// A right click leaves the wall alone, because the highlight would follow it while the menu is open.
 bool LectureList::eventFilter(QObject* /*watched*/, QEvent* event) {
     if (event->type() != QEvent::MouseButtonPress) return false;
     const auto& press = static_cast<const QMouseEvent&>(*event);
-    const QListWidgetItem* item = m_list->itemAt(press.position().toPoint());
-    if (!item) return false;
-    m_list->setCurrentRow(m_list->row(item) + (item->data(Qt::UserRole).isValid() ? 0 : 1));
-    if (press.button() == Qt::LeftButton) goToRow(m_list->currentItem());
+    const int row = m_list->indexAt(press.position().toPoint()).row();
+    if (row < 0) return false;
+    m_list->setCurrentRow(row);
+    if (press.button() == Qt::LeftButton) m_shell.part<LectureLead>().goTo(static_cast<std::size_t>(row));
     return true;
 }
 
 void LectureList::addActions() {
-    const auto add = [this](const char* id, Text label, int rank, Predicate isEnabled, std::function<void()> run) {
-        m_shell.actions.add(
-            {.id = id, .label = std::move(label), .menu = {"lecture", rank}, .isEnabled = std::move(isEnabled)},
+    Actions& actions = m_shell.actions;
+    actions.add({.id = "lecture.show",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Show the outline"),
+                 .menu = {"lecture", 1},
+                 .isEnabled = [this] { return !m_rows.empty(); }},
+                [this] { m_shell.show("future"); });
+    actions.add(
+        {.id = "lecture.add",
+         .label = QT_TRANSLATE_NOOP("Shell", "Add lessons or claims…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Puts built-in lessons, or claims of the study note, into your lecture"),
+         .menu = {"lecture", 11}},
+        [this] { addBuiltIns(); });
+    actions.addMenu({"lecture.edits", QT_TRANSLATE_NOOP("Shell", "Edit, move, or delete"), {"lecture", 20}});
+    const auto add = [&actions](const char* id, Text label, int rank, Predicate isEnabled, std::function<void()> run) {
+        actions.add(
+            {.id = id, .label = std::move(label), .menu = {"lecture.edits", rank}, .isEnabled = std::move(isEnabled)},
             std::move(run));
     };
-    const auto hasQuestion = [this] { return current() != nullptr; };
-    const auto isExample = [this] { return current() && ensembleIdOf(runOf(*current())) != BranchInfo::kLesson; };
-    m_shell.actions.addMenu({"lecture", QT_TRANSLATE_NOOP("Shell", "Edit your lecture"), {"result", 12}});
-    add("lecture.reword", QT_TRANSLATE_NOOP("Shell", "Reword this question…"), 1, hasQuestion,
-        [this] { m_shell.part<ResultChooser>().reword(runOf(*current()), current()->question); });
-    add("lecture.remove", QT_TRANSLATE_NOOP("Shell", "Remove this question"), 2, hasQuestion, [this] {
-        const Row row = *current();
-        m_shell.part<ResultChooser>().store(BranchInfo(runOf(row)), {{}, row.question.at, row.question.isTitle});
-        sayDeleted(tr("The question “%1” was removed.").arg(shortTextOf(row.question)));
-    });
+    const auto hasStop = [this] { return current() != nullptr; };
+    const auto row = [this] { return currentRow().value_or(0); };
+    add("lecture.reword", QT_TRANSLATE_NOOP("Shell", "Edit text, options, or note…"), 1, hasStop, [this] { edit(); });
+    add("lecture.remove", QT_TRANSLATE_NOOP("Shell", "Remove from the lecture"), 2, hasStop, [this] { remove(); });
     add(
-        "lecture.earlier", QT_TRANSLATE_NOOP("Shell", "Move this example up"), 11,
-        [=, this] { return isExample() && neighbor(-1); }, [this] { moveExample(-1); });
+        "lecture.earlier", QT_TRANSLATE_NOOP("Shell", "Move up"), 11, [=] { return hasStop() && row() > 0; },
+        [=, this] { move(row(), row() - 1); });
     add(
-        "lecture.later", QT_TRANSLATE_NOOP("Shell", "Move this example down"), 12,
-        [=, this] { return isExample() && neighbor(1); }, [this] { moveExample(1); });
-    add("lecture.delete", QT_TRANSLATE_NOOP("Shell", "Delete this example"), 21, isExample,
-        [this] { deleteExample(); });
+        "lecture.later", QT_TRANSLATE_NOOP("Shell", "Move down"), 12,
+        [=, this] { return hasStop() && row() + 1 < m_rows.size(); }, [=, this] { move(row(), row() + 1); });
+    add(
+        "lecture.delete", QT_TRANSLATE_NOOP("Shell", "Delete this example"), 21,
+        [this] { return current() && current()->ensemble > BranchInfo::kLesson; }, [this] { deleteExample(); });
 }
 
+// --- The rows --------------------------------------------------------------------------------------------------------
+
 void LectureList::follow() {
-    if (m_shell.isOpening()) return;
-    std::vector<Row> rows;
-    for (const BranchInfo* run : m_shell.part<QuestionWalk>().examples())
-        for (StoredQuestion& question : storedQuestionsOf(*run)) rows.push_back({run->id, std::move(question)});
-    if (rows != m_rows) {
+    if (m_shell.isOpening() || (m_shell.bench.feed.waits() && !m_shell.progress().playing)) return;
+    const auto highlight = [this](const LectureStop& wanted) {
+        const auto row = std::ranges::find_if(m_rows, [&](const LectureStop& one) { return one.isSameStop(wanted); });
+        m_list->setCurrentRow(row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin()));
+    };
+    if (m_rows != m_shell.progress().outline) {
+        const int row = m_list->selectedItems().isEmpty() ? -1 : m_list->currentRow();
         m_list->clear();
-        m_rows = std::move(rows);
-        m_reached.reset();
+        const LectureOutline before = std::exchange(m_rows, m_shell.progress().outline);
         showRows();
+        if (row >= 0) highlight(before.at(static_cast<std::size_t>(row)));
+        if (m_list->selectedItems().isEmpty()) m_reached.reset();
         m_shell.actions.refresh();
     }
     // The highlight follows the wall when that changes, and otherwise stays where the user has put it.
-    if (m_shell.bench.feed.waits() || m_edit->menu()->isVisible()) return;
-    const Row* row = reached();
-    const std::optional<Row> now = row ? std::optional(*row) : std::nullopt;
-    if (std::exchange(m_reached, now) == now) return;
-    for (int i = 0; i < m_list->count(); ++i)
-        if (const QVariant index = m_list->item(i)->data(Qt::UserRole);
-            index.isValid() && &m_rows.at(index.toUInt()) == row)
-            m_list->setCurrentRow(i);
-    if (!row) m_list->clearSelection();
+    const LectureStop* shown = m_shell.part<LectureLead>().shownStop();
+    if (m_edit->menu()->isVisible() || (shown ? m_reached && m_reached->isSameStop(*shown) : !m_reached)) return;
+    m_reached = shown ? std::optional(*shown) : std::nullopt;
+    if (shown) highlight(*shown);
+    else m_list->clearSelection();
 }
 
 void LectureList::showRows() {
     setVisible(!m_rows.empty());
-    m_edit->setText(tr("Edit, move, or delete"));
-    m_list->setAccessibleName(tr("Your questions"));
+    m_edit->setText(m_edit->menu()->title());
+    m_list->setAccessibleName(tr("Your lecture"));
     m_list->clear();
-    int examples = 0;
-    for (uint i = 0; i < m_rows.size(); ++i) {
-        if (i == 0 || m_rows[i].run != m_rows[i - 1].run) {
-            auto* heading = new QListWidgetItem(tr("Example %1").arg(++examples), m_list);
-            heading->setFlags(Qt::NoItemFlags);
-        }
-        const QString text = QString::fromStdString(m_rows[i].question.text).simplified();
-        auto* item = new QListWidgetItem(QStringLiteral("%1. %2").arg(QString::number(i + 1), text), m_list);
-        item->setData(Qt::UserRole, i);
+    std::map<int, std::size_t> examples;
+    for (const LectureStop& stop : m_rows)
+        if (stop.builtIn.empty()) examples[stop.ensemble];
+    for (std::size_t number = 0; auto& [ensemble, own] : examples) own = ++number;
+    QStringList rows;
+    for (const LectureStop& stop : m_rows) {
+        QStringList parts{QStringLiteral("%1. %2").arg(QString::number(rows.size() + 1), titleOf(stop))};
+        if (stop.builtIn.empty() && examples.size() > 1) parts << tr("example %1").arg(examples.at(stop.ensemble));
+        if (!stop.details.options.empty()) parts << tr("%1 options").arg(stop.details.options.size());
+        if (!stop.details.note.empty()) parts << tr("note");
+        rows << parts.join(QStringLiteral("  ·  "));
     }
+    m_list->addItems(rows);
 }
 
 void LectureList::changeEvent(QEvent* event) {
@@ -149,68 +168,116 @@ void LectureList::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
-const LectureList::Row* LectureList::current() const {
+std::optional<std::size_t> LectureList::currentRow() const {
     const QListWidgetItem* item = m_list->selectedItems().value(0);
-    const Row* row = m_list->isVisible() && item ? &m_rows.at(item->data(Qt::UserRole).toUInt()) : reached();
-    // The actions ask before the rows have followed a batch.
-    const bool isThere = row && !m_shell.isOpening() && findBy(m_shell.progress().branches, row->run, &BranchInfo::id);
-    return isThere ? row : nullptr;
+    if (m_list->isVisible() && item) return static_cast<std::size_t>(m_list->row(item));
+    return m_shell.part<LectureLead>().shownIndex();
 }
 
-const LectureList::Row* LectureList::reached() const {
-    const Progress& progress = m_shell.progress();
-    if (m_rows.empty() || m_shell.isOpening()) return nullptr;
-    const int run = preparedRunOf(progress.branch, progress.branches).id;
-    const OwnQuestion* shown = m_shell.part<QuestionWalk>().shown();
-    std::int64_t step = m_shell.bench.feed.view()->step;
-    if (shown) step = shown->titled ? shown->titled->step - 1 : shown->start.step;
-    const Row* found = nullptr;
-    for (const Row& row : m_rows)
-        if (row.run == run && (!found || row.question.step() <= step)) found = &row;
-    return found;
+// The actions ask before the rows have followed a batch.
+const LectureStop* LectureList::current() const {
+    const std::optional<std::size_t> row = currentRow();
+    const LectureOutline& outline = m_shell.progress().outline;
+    const bool isThere = row && *row < std::min(m_rows.size(), outline.size()) && outline[*row] == m_rows[*row];
+    return isThere && !m_shell.isOpening() ? &m_rows[*row] : nullptr;
 }
 
-const BranchInfo& LectureList::runOf(const Row& row) const {
-    const BranchInfo* run = findBy(m_shell.progress().branches, row.run, &BranchInfo::id);
+const BranchInfo& LectureList::runOf(const LectureStop& stop) const {
+    const BranchInfo* run = findBy(m_shell.progress().branches, stop.run, &BranchInfo::id);
     ZAB_CHECK(run != nullptr);
     return *run;
 }
 
-const BranchInfo* LectureList::neighbor(int distance) const {
-    const std::vector<const BranchInfo*> examples = m_shell.part<QuestionWalk>().examples();
-    const auto own = std::ranges::find(examples, current()->run, &BranchInfo::id);
-    const std::ptrdiff_t place = own - examples.begin() + distance;
-    return own != examples.end() && place >= 0 && place < std::ssize(examples) ? *(examples.begin() + place) : nullptr;
+// --- Edits -----------------------------------------------------------------------------------------------------------
+
+void LectureList::store(const LectureOutline& edited) {
+    const auto storing = [&client = m_shell.bench.client](const LectureOutline& outline) {
+        return [&client, outline] { client.post(SetOutline{outline}); };
+    };
+    EditHistory::Edit edit{storing(m_shell.progress().outline), storing(edited), m_shell.progress().branch, true};
+    edit.redo();
+    m_shell.part<EditHistory>().note(std::move(edit));
 }
 
-int LectureList::ensembleIdOf(const BranchInfo& run) const { return ensembleOf(run, m_shell.progress().branches).id; }
+void LectureList::addBuiltIns() {
+    auto* picker = new StopPicker(m_shell.progress().outline, &m_shell.window);
+    setRoomFont(*picker, m_shell.bench.appearance.theme(), m_shell.window);
+    picker->resize(m_shell.window.size() * 2 / 3);
+    connect(picker, &QDialog::accepted, this, [this, picker] {
+        LectureOutline outline = m_shell.progress().outline;
+        std::ranges::copy(picker->chosen(), std::back_inserter(outline));
+        store(outline);
+        m_shell.mode.set(&WindowState::isHome, false);
+        m_shell.show("future");
+    });
+    picker->open();
+}
 
-void LectureList::moveExample(int distance) {
-    const SwapEnsembles request{ensembleIdOf(runOf(*current())), ensembleIdOf(*neighbor(distance))};
-    const auto swap = [this, request] { m_shell.bench.client.post(request); };
-    swap();
-    m_shell.part<EditHistory>().note({swap, swap, m_shell.progress().branch, true});
+void LectureList::edit() {
+    const LectureStop stop = *current();
+    if (stop.builtIn.empty()) return m_shell.part<ResultChooser>().reword(runOf(stop), stop);
+    auto* dialog = new QInputDialog(&m_shell.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(shortTitleOf(stop));
+    dialog->setOption(QInputDialog::UsePlainTextEditForTextInput);
+    dialog->setLabelText(tr("Note for your presenter view:"));
+    dialog->setTextValue(QString::fromStdString(stop.details.note));
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, stop](const QString& note) {
+        LectureOutline outline = m_shell.progress().outline;
+        for (LectureStop& one : outline)
+            if (one.isSameStop(stop)) one.details.note = note.trimmed().toStdString();
+        if (outline != m_shell.progress().outline) store(outline);
+    });
+    dialog->open();
+}
+
+void LectureList::move(std::size_t from, std::size_t to) {
+    LectureOutline outline = m_rows;
+    std::swap(outline.at(from), outline.at(to));
+    store(outline);
+    // A hint would push the buttons away from under the pointer.
+    m_shell.messages.announce(tr("“%1” is now number %2.").arg(shortTitleOf(outline[to]), QString::number(to + 1)));
+}
+
+void LectureList::remove() {
+    const LectureStop stop = *current();
+    if (stop.builtIn.empty()) {
+        m_shell.part<ResultChooser>().store(BranchInfo(runOf(stop)), {{}, stop.question.at, stop.question.isTitle});
+    } else {
+        LectureOutline outline = m_rows;
+        outline.erase(outline.begin() + (current() - m_rows.data()));
+        store(outline);
+    }
+    sayEdited(tr("“%1” was removed.").arg(shortTitleOf(stop)));
 }
 
 void LectureList::deleteExample() {
-    const BranchInfo run = runOf(*current());
-    const BranchInfo* beside = neighbor(1) ? neighbor(1) : neighbor(-1);
-    const BranchInfo next = beside ? *beside : m_shell.progress().branches.front();
-    const int ensemble = ensembleIdOf(run);
-    const auto remove = [this, next, ensemble] {
+    const LectureStop stop = *current();
+    const BranchInfo run = runOf(stop);
+    const auto isOfAnother = [&stop](const LectureStop& one) {
+        return one.builtIn.empty() && one.ensemble != stop.ensemble;
+    };
+    const auto own = m_rows.begin() + (current() - m_rows.data());
+    const auto later = std::find_if(own, m_rows.end(), isOfAnother);
+    const auto earlier = std::find_if(std::reverse_iterator(own), m_rows.rend(), isOfAnother);
+    BranchInfo next = m_shell.progress().branches.front();
+    if (later != m_rows.end()) next = runOf(*later);
+    else if (earlier != m_rows.rend()) next = runOf(*earlier);
+    const auto remove = [this, next, ensemble = stop.ensemble] {
         m_shell.documents.show(next);
         m_shell.bench.client.post(RemoveEnsemble{ensemble});
     };
-    const auto restore = [this, run, ensemble] {
+    const auto restore = [this, run, ensemble = stop.ensemble, outline = m_rows] {
         m_shell.bench.client.post(RestoreEnsemble{ensemble});
+        m_shell.bench.client.post(SetOutline{outline});
         m_shell.documents.show(run);
     };
     remove();
     m_shell.part<EditHistory>().note({restore, remove, next, true});
-    sayDeleted(tr("The example with “%1” was deleted.").arg(shortTextOf(storedQuestionsOf(run).front())));
+    sayEdited(tr("The example with “%1” was deleted.").arg(shortTitleOf(stop)));
 }
 
-void LectureList::sayDeleted(const QString& text) {
+void LectureList::sayEdited(const QString& text) {
     QAction& undo = m_shell.actions.action("undo");
     m_shell.messages.post({"deleted",
                            text,

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lecturer's questions, example by example, and all that can be done to them.
+// The outline of the lecture, and all that can be done to its stops.
 #pragma once
 
-#include "engine/runs/playback/own_questions.h"
+#include "engine/runs/document/outline.h"
 
 #include <QWidget>
 
 class QListWidget;
-class QListWidgetItem;
 
 namespace zab {
 
 class FrameButton;
 class Shell;
 
-/// The list is hidden while the document has no question.
+/// The list is hidden while the lecture has no stop.
 class LectureList : public QWidget {
     Q_OBJECT
 public:
@@ -25,33 +24,26 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct Row {
-        int run = BranchInfo::kNone;
-        StoredQuestion question;
-        bool operator==(const Row&) const = default;
-    };
-
     void addActions();
     void follow();
     void showRows();
-    /// Returns the row of the question on the wall, or else of the last one before it in the shown example.
-    const Row* reached() const;
-    /// An edit acts on the highlighted row. While the list is out of sight, it acts on the reached one.
-    const Row* current() const;
-    void goToRow(const QListWidgetItem* item);
-    void sayDeleted(const QString& text);
-    const BranchInfo& runOf(const Row& row) const;
-    /// Returns the example so many places from the current one, or nullptr.
-    const BranchInfo* neighbor(int distance) const;
-    int ensembleIdOf(const BranchInfo& run) const;
-    void moveExample(int distance);
+    /// An edit acts on the highlighted row. While the list is out of sight, it acts on the stop on the screen.
+    std::optional<std::size_t> currentRow() const;
+    const LectureStop* current() const;
+    const BranchInfo& runOf(const LectureStop& stop) const;
+    void store(const LectureOutline& edited);
+    void addBuiltIns();
+    void edit();
+    void move(std::size_t from, std::size_t to);
+    void remove();
     void deleteExample();
+    void sayEdited(const QString& text);
 
     Shell& m_shell;
     QListWidget* m_list;
     FrameButton* m_edit;
-    std::vector<Row> m_rows;
-    std::optional<Row> m_reached;
+    LectureOutline m_rows;
+    std::optional<LectureStop> m_reached;
 };
 
 }  // namespace zab

@@ -56,7 +56,7 @@ void placeWords(const ClassParts& parts, QRect& rest, ClassLayout& layout) {
     layout.message = takeTop(words, std::min(parts.messageHeight, words.height() / 2));
     layout.caption = words.adjusted(0, 0, -classClockWidth(em), 0);
     layout.clock = words.adjusted(layout.caption.width(), 0, 0, 0);
-    layout.heading = takeBottom(rest, std::min(parts.headingHeight, rest.height() / 4)).adjusted(margin, 0, -margin, 0);
+    layout.heading = takeBottom(rest, std::min(parts.headingHeight, rest.height() / 2)).adjusted(margin, 0, -margin, 0);
 }
 
 void placeBranches(const ClassParts& parts, const QRect& area, ClassLayout& layout) {

@@ -217,7 +217,10 @@ ClassParts ClassWindow::parts() const {
     const bool compares = m_shell.progress().comparison.has_value();
     const int goalHeight = heightOf(m_goalBar.wordsForClass(), FontRole::Strong, width - em);
     const CaptionBar::ForClass words = m_captions.forClass();
-    const int headingHeight = CaptionLabel::heightOf(words.longestHeading, textFont(FontRole::Title, 1.4), width);
+    // A long question gets smaller type first, and then more of the picture's room, but it is never cut off.
+    const int large = CaptionLabel::heightOf(words.longestHeading, textFont(FontRole::Title, 1.4), width);
+    const int headingHeight =
+        std::max(std::min(large, height() / 6), heightOf(words.longestHeading, FontRole::Title, width));
     const QWidget* below = panelBelowPicture(m_shell);
     return {.window = size(),
             .textPixels = em,

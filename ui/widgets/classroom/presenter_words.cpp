@@ -3,7 +3,11 @@
 
 #include "engine/script/language/script.h"
 #include "engine/script/player/caption_numbers.h"
+#include "ui/features/course/lecture_course.h"
 #include "ui/features/course/poll.h"
+#include "ui/widgets/playback/course_lead.h"
+#include "ui/widgets/playback/lecture_lead.h"
+#include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/branch_words.h"
@@ -44,6 +48,8 @@ PresenterWords::PresenterWords(Shell& shell)
 
 QString PresenterWords::place() const {
     const Progress& progress = m_shell.progress();
+    const Course* course = m_shell.part<CourseLead>().shown();
+    if (course && course->stopAs<QuestionStop>() && course->stops.size() > 1) return placeText(*course);
     if (!progress.branch.tells) return publicBranchName(progress.branch);
     const auto number = [&progress](int beat) {
         return QString::fromStdString(numberOfCaption(*progress.branch.script, beat));
@@ -55,12 +61,18 @@ QString PresenterWords::place() const {
 QStringList PresenterWords::notes() const {
     const Progress& progress = m_shell.progress();
     QStringList notes = lectureCuesAt(progress).notes;
+    if (const LectureStop* stop = m_shell.part<LectureLead>().shownStop(); stop && !stop->details.note.empty())
+        notes.prepend(QString::fromStdString(stop->details.note));
     for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(progress.myIds.in(problem)));
     return notes;
 }
 
 QString PresenterWords::nextCaption() const {
     QString next = lectureCuesAt(m_shell.progress()).next;
+    const auto& lecture = m_shell.part<LectureLead>();
+    const bool staysInStop = !next.isEmpty() && !m_poll.isOfClaim();
+    if (lecture.shownStop() && !staysInStop)
+        return lecture.shownStop(1) ? titleOf(*lecture.shownStop(1)) : tr("None. The lecture ends here.");
     const QAction& nextLesson = m_shell.actions.action("lesson.next");
     if (!next.isEmpty() || !m_shell.mode.state().followsLesson || !nextLesson.isEnabled()) return next;
     return tr("None. Press %1 for the next lesson.").arg(nextLesson.shortcut().toString(QKeySequence::NativeText));
@@ -68,9 +80,14 @@ QString PresenterWords::nextCaption() const {
 
 QString PresenterWords::answer() const {
     const Question* question = m_poll.question();
-    if (!question) return {};
-    return tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text)) + u'\n' +
-           lessonText(question->reveal);
+    QStringList lines;
+    if (question)
+        lines << tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text))
+              << lessonText(question->reveal);
+    if (const OwnQuestion* own = m_shell.part<QuestionWalk>().shown())
+        lines << answerWordsOf(*own, m_shell.progress().branch, m_shell.progress().myIds);
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 QString PresenterWords::lectureTime() const {

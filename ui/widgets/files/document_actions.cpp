@@ -176,7 +176,8 @@ bool DocumentActions::resumeJournal(const QString& name, bool onlyIfWorked) {
     const auto isOwn = [&name](const Journal::Orphan& orphan) { return QFileInfo(orphan.stem).fileName() == name; };
     std::erase_if(m_orphans, [&](const Journal::Orphan& orphan) {
         const auto hasWork = [](const SavedFuture& branch) { return branch.info.hasWork(); };
-        if ((isOwn(orphan) && !onlyIfWorked) || std::ranges::any_of(orphan.document.futures, hasWork)) return false;
+        const bool isWorked = !orphan.document.outline.empty() || std::ranges::any_of(orphan.document.futures, hasWork);
+        if ((isOwn(orphan) && !onlyIfWorked) || isWorked) return false;
         orphan.discard();
         return true;
     });

@@ -2,11 +2,14 @@
 #include "ui/widgets/files/share_codes.h"
 
 #include "engine/core/platform/browser.h"
+#include "engine/runs/document/bookmark_texts.h"
+#include "engine/runs/document/result_choices.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/guide_courses.h"
 #include "ui/features/course/link.h"
 #include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/playback/course_lead.h"
+#include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/questions/practice.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -17,6 +20,22 @@
 #include <QSysInfo>
 
 namespace zab {
+
+namespace {
+
+void askSharedQuestion(const ViewState::Asked& asked, Shell& shell) {
+    const Progress& progress = shell.progress();
+    const RunPlace end{shell.bench.feed.view()->step, shell.bench.feed.view()->now};
+    if (asked.start > asked.cursor || asked.cursor.step > end.step) return;
+    LabClient& client = shell.bench.client;
+    const int ensemble = ensembleOf(progress.branch, progress.branches).id;
+    client.post(SetBookmark{bookmarkWith(asked.start, {.question = asked.text})});
+    client.post(DescribeStop{{{}, ensemble, progress.branch.id, {asked.text, asked.start}, asked.details}});
+    if (asked.cursor.step < end.step) client.ask(SeekToPlace{asked.cursor});
+    shell.part<QuestionWalk>().showNewQuestion();
+}
+
+}  // namespace
 
 ShareCodes::ShareCodes(Shell& shell) : QObject(&shell), m_shell(shell) {
     shell.actions.add({.id = "share.copy",
@@ -37,12 +56,25 @@ ShareCodes::ShareCodes(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .tip = QT_TRANSLATE_NOOP("Shell", "Copies the version, the system, and this run's share code"),
                        .menu = {"help", 19}},
                       [this] { copyBugReport(); });
+    shell.addViewState([](ViewState&) {},
+                       [&shell](const ViewState& view) {
+                           if (view.asked && !view.asked->text.empty()) askSharedQuestion(*view.asked, shell);
+                       });
     shell.window.setAcceptDrops(true);
     shell.window.installEventFilter(this);
 }
 
 void ShareCodes::copy(const QString& address) {
-    const auto take = [this, address, view = formatView(m_shell.viewState())](SharedMoment moment) {
+    ViewState shared = m_shell.viewState();
+    std::optional<RunPlace> until;
+    if (const OwnQuestion* question = m_shell.part<QuestionWalk>().shown()) {
+        const Progress& progress = m_shell.progress();
+        const RunPlace here{m_shell.bench.feed.view()->step, m_shell.bench.feed.view()->now};
+        shared.asked = {question->text, question->detailsIn(progress.outline, progress.branch.id), question->start,
+                        here};
+        if (!question->results.empty()) until = std::max(here, placeOf(*question->results.back().verdict));
+    }
+    const auto take = [this, address, view = formatView(shared)](SharedMoment moment) {
         moment.view = view;
         const QString code = momentText(moment);
         if (code.isEmpty())
@@ -57,7 +89,7 @@ void ShareCodes::copy(const QString& address) {
         m_shell.messages.confirm(
             tr("Share code copied (%1 characters). Press Ctrl+V in any copy of ZabLab to open it.").arg(code.size()));
     };
-    m_shell.bench.client.post(FetchMoment{shippedScripts(), take});
+    m_shell.bench.client.post(FetchMoment{shippedScripts(), take, until});
 }
 
 void ShareCodes::copyBugReport() {

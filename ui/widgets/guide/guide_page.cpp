@@ -62,6 +62,7 @@ GuidePage::GuidePage(Shell& shell)
     setProperty("keyboardPart", true);
     connect(m_run, &GuideRun::entryWanted, this, &GuidePage::open);
     connect(&m_course, &CourseLead::ended, this, [this](const Course& course) {
+        if (course.kind == Course::Kind::Lecture) return;
         const auto* last = course.stopAs<const GuideEntry*>();
         if (last && course.kind != Course::Kind::Note) open(*last);
         if (last && (*last)->grade) showCorrections(sectionOf(course));

@@ -46,11 +46,6 @@ bool asksPresentClaim(const Course* course) {
 
 }  // namespace
 
-QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade) {
-    if (grade.truth == Truth::Right) return paragraphText({truthSentence(grade.truth), guideWords(claim.answer)});
-    return paragraphText({judgmentText(grade), GuideRun::tr("Write instead: %1").arg(guideWords(grade.correction))});
-}
-
 GuideRun::GuideRun(Shell& shell, QObject* parent)
     : QObject(parent), m_shell(shell), m_course(shell.part<CourseLead>()) {
     const auto openStop = [this](const Course& course) {
@@ -107,8 +102,9 @@ void GuideRun::resume(const GuideEntry* entry) {
     const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
     const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, *entry) : std::nullopt;
     if (!script || !place) return;
-    const Course* kept = m_course.kept();
-    if (entry->grade && (!kept || idOf(kept->stop()) != idOf(entry))) m_course.join(selfTestFrom(*entry));
+    const auto isAtEntry = [entry](const Course* course) { return course && idOf(course->stop()) == idOf(entry); };
+    if (entry->grade && !isAtEntry(m_course.kept()) && !isAtEntry(m_course.lecture()))
+        m_course.join(selfTestFrom(*entry));
     begin(*entry, *script, *place);
 }
 
@@ -142,7 +138,7 @@ std::optional<RunAtStop> GuideRun::runOf(const Course& course) const {
     if (shown() != std::get<const GuideEntry*>(course.stop())) return std::nullopt;
     const Progress& progress = m_shell.progress();
     return RunAtStop{.playsToAnswer = m_entry->grade.has_value(),
-                     .isAtQuestion = isAtClaim(),
+                     .isAtQuestion = m_entry->grade && isAtClaim(),
                      .isAnswered = progress.beat >= m_place.answer || progress.broken,
                      .isWhatIf = !progress.branch.tells};
 }

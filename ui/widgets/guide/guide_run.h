@@ -55,7 +55,4 @@ private:
     bool m_wasAnswered = false;
 };
 
-/// Returns the verdict with the correction, or with the reason if the claim is right.
-QString verdictOnClaim(const GuideEntry& claim, const ClaimGrade& grade);
-
 }  // namespace zab

@@ -183,7 +183,10 @@ void CaptionBar::showHeading() {
     if (isSmall) font.setPixelSize(std::max(1, m_textPixels));
     const int width = m_isSideways ? minimumWidth() : window.width();
     const int needed = CaptionLabel::heightOf(longest, font, width - (isSmall ? 2 : 4) * m_textPixels);
-    m_heading->setFixedHeight(std::max(2 * m_textPixels, std::min(needed, window.height() / (isSmall ? 3 : 6))));
+    font.setPixelSize(std::max(1, m_textPixels));
+    const int least = CaptionLabel::heightOf(longest, font, width - (isSmall ? 2 : 4) * m_textPixels);
+    const int room = std::max(window.height() / (isSmall ? 3 : 6), std::min(least, window.height() / 2));
+    m_heading->setFixedHeight(std::max(2 * m_textPixels, std::min(needed, room)));
     font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
     if (!text.isEmpty() && text != m_heading->accessibleName()) m_shell.messages.announce(text);
     m_heading->setAccessibleName(text);
@@ -254,6 +257,13 @@ void CaptionBar::sizeCaption(bool hasOptions) {
     // A verdict with its correction takes two lines. A projector has no height to spare until then.
     const bool needsTwoLines = !m_claim.heading.isEmpty() && (!m_presents || currentCaption() == m_claim.evidence);
     if (needsTwoLines) height = std::max(height, m_textPixels * 21 / 5);
+    // A question is never cut off, so the picture gives way to a long one.
+    if (m_shell.progress().asks) {
+        QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
+        font.setPixelSize(std::max(1, m_textPixels));
+        const int needed = CaptionLabel::heightOf(currentCaption(), font, m_caption->width());
+        height = std::max(height, std::min(needed, m_shell.mode.state().size.height() / 2));
+    }
     if (m_isSideways) height = m_shell.mode.state().size.height();
     if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
     m_caption->setMinimumHeight(m_isSideways ? 0 : height);

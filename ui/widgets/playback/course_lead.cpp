@@ -11,6 +11,7 @@ namespace {
 
 QString labelOfWayBack(const Course* course) {
     if (!course || course->kind == Course::Kind::Note) return CourseLead::tr("Back to the note");
+    if (course->kind == Course::Kind::Lecture) return CourseLead::tr("Back to your lecture");
     return course->kind == Course::Kind::Round ? CourseLead::tr("Back to the round")
                                                : CourseLead::tr("Back to the claims");
 }
@@ -20,16 +21,19 @@ QString labelOfWayBack(const Course* course) {
 CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
     // A phone's top bar has no room for it, but its menu has.
     const auto isOffered = [this] {
-        return isOnSideTrip() && !m_shell.mode.layout().home && !m_shell.mode.layout().isSmall;
+        return interrupted() && !m_shell.mode.layout().home && !m_shell.mode.layout().isSmall;
     };
     shell.actions.add({.id = "course.resume",
-                       .label = [this] { return labelOfWayBack(kept()); },
-                       .tip = [this] { return m_kept ? placeText(*m_kept) : QString(); },
+                       .label = [this] { return labelOfWayBack(interrupted()); },
+                       .tip = [this] { return interrupted() ? placeText(*interrupted()) : QString(); },
                        .keys = "Shift+Home",
                        .menu = {"plans", 2},
                        .button = {.bar = ButtonPlace::Bar::Top, .isShown = isOffered, .leadsAway = true},
-                       .isEnabled = [this] { return isOnSideTrip(); }},
+                       .isEnabled = [this] { return interrupted() != nullptr; }},
                       [this] { resume(); });
+    connect(&shell.documents, &Documents::startedAnew, this, [this] {
+        if (m_kept) m_kept->isOver = true;
+    });
     // The connection is queued, so that every feature has seen the batch before the key acts on it.
     connect(&shell, &Shell::refreshed, this, &CourseLead::releaseKey, Qt::QueuedConnection);
 }
@@ -42,36 +46,56 @@ std::optional<RunAtStop> CourseLead::runOf(const Course& course) const {
     run->isPlaying = progress.playing;
     run->awaitsResult = progress.awaitsVerdict;
     // While the run plays, the window nearly always waits for the engine.
-    run->isLate = m_shell.isOpening() || (m_shell.bench.feed.waits() && !progress.playing);
+    run->isLate = run->isLate || m_shell.isOpening() || (m_shell.bench.feed.waits() && !progress.playing);
     return run;
 }
 
+std::array<const std::optional<Course>*, 2> CourseLead::lasting() const {
+    if (m_isLectureNewer) return {&m_lecture, &m_kept};
+    return {&m_kept, &m_lecture};
+}
+
 const Course* CourseLead::shown() const {
-    for (const std::optional<Course>* course : {&m_passing, &m_kept})
+    for (const std::optional<Course>* course : {&m_passing, lasting().front(), lasting().back()})
         if (*course && runOf(**course)) return &**course;
     return nullptr;
 }
 
-bool CourseLead::isOnSideTrip() const {
-    return m_kept && !m_kept->isOver && !placeText(*m_kept).isEmpty() && shown() != kept();
+const Course* CourseLead::interrupted() const {
+    for (const std::optional<Course>* course : lasting()) {
+        if (!*course || (*course)->isOver || runOf(**course)) continue;
+        if (course == &m_lecture || !placeText(**course).isEmpty()) return &**course;
+    }
+    return nullptr;
+}
+
+std::optional<Course>& CourseLead::slotOf(const Course& course) {
+    if (course.kind == Course::Kind::Lecture) return m_lecture;
+    return course.outlastsSideTrips() ? m_kept : m_passing;
 }
 
 Course& CourseLead::hold(Course course) {
-    if (!course.outlastsSideTrips()) return m_passing.emplace(std::move(course));
-    m_passing.reset();
-    return m_kept.emplace(std::move(course));
+    std::optional<Course>& slot = slotOf(course);
+    if (&slot != &m_passing) {
+        m_passing.reset();
+        m_isLectureNewer = &slot == &m_lecture;
+    }
+    return slot.emplace(std::move(course));
 }
+
+void CourseLead::setLecture(std::optional<Course> lecture) { m_lecture = std::move(lecture); }
 
 void CourseLead::join(Course course) {
     const auto hasVotes = [](const auto& stop) { return std::ranges::any_of(stop.second.counts, std::identity()); };
-    if (m_kept) std::ranges::copy_if(m_kept->votes, std::inserter(course.votes, course.votes.end()), hasVotes);
+    if (m_kept && course.kind != Course::Kind::Lecture)
+        std::ranges::copy_if(m_kept->votes, std::inserter(course.votes, course.votes.end()), hasVotes);
     hold(std::move(course));
 }
 
 void CourseLead::begin(Course course) {
-    const bool isKept = course.outlastsSideTrips();
+    const std::optional<Course>& slot = slotOf(course);
     join(std::move(course));
-    carryOut({*(isKept ? m_kept : m_passing), CourseRequest::OpenStop});
+    if (slot) carryOut({*slot, CourseRequest::OpenStop});
 }
 
 bool CourseLead::press(CourseKey key) {
@@ -88,11 +112,16 @@ void CourseLead::leaveStop() {
     if (const Course* course = shown()) carryOut(afterLeavingStop(*course));
 }
 
+void CourseLead::goToStopBefore() {
+    if (const Course* course = shown()) carryOut(afterGoingBack(*course));
+}
+
 void CourseLead::resume() {
-    if (!m_kept) return;
-    const auto* task = m_kept->stopAs<ProblemStop>();
+    const Course* course = interrupted();
+    if (!course) return;
+    const auto* task = course->stopAs<ProblemStop>();
     const bool isDone = task && task->problem && StudyRecord::isAnswered(task->problem->name);
-    carryOut(isDone ? afterLeavingStop(*m_kept) : CourseMove{*m_kept, CourseRequest::OpenStop});
+    carryOut(isDone ? afterLeavingStop(*course) : CourseMove{*course, CourseRequest::OpenStop});
 }
 
 void CourseLead::carryOut(CourseMove move) {
@@ -100,6 +129,7 @@ void CourseLead::carryOut(CourseMove move) {
     Course& course = hold(std::move(move.course));
     const StopHost& host = hostOf(course);
     LabClient& client = m_shell.bench.client;
+    if (move.request == OpenAtAnswer && host.openAtAnswer) return host.openAtAnswer(course);
     if (move.request == OpenStop || move.request == OpenAtAnswer) host.open(course);
     if (move.request == OpenAtAnswer || move.request == SkipToAnswer) client.ask(SeekToCaption{host.captions().second});
     if (move.request == BackToQuestion) client.ask(SeekToCaption{host.captions().first});
@@ -109,7 +139,7 @@ void CourseLead::carryOut(CourseMove move) {
 }
 
 void CourseLead::releaseKey() {
-    for (std::optional<Course>* course : {&m_passing, &m_kept}) {
+    for (std::optional<Course>* course : {&m_passing, &m_kept, &m_lecture}) {
         if (!*course || !(*course)->waitingKey) continue;
         const std::optional<RunAtStop> run = runOf(**course);
         if (run && run->isLate) continue;
@@ -119,12 +149,15 @@ void CourseLead::releaseKey() {
 }
 
 void CourseLead::noteVotes(const StopVotes& votes) {
-    if (m_kept) m_kept->votes[idOf(m_kept->stop())] = votes;
+    const Course* course = shown();
+    if (!course) return;
+    if (std::optional<Course>& slot = slotOf(*course)) slot->votes[idOf(slot->stop())] = votes;
 }
 
 std::string CourseLead::text() const {
     std::vector<Course> courses;
-    if (m_kept) courses.push_back(*m_kept);
+    for (const std::optional<Course>* course : {lasting().back(), lasting().front()})
+        if (*course) courses.push_back(**course);
     if (m_passing && runOf(*m_passing)) courses.push_back(*m_passing);
     return courses.empty() ? std::string() : textOfCourses(courses).toStdString();
 }
@@ -134,6 +167,7 @@ void CourseLead::restore(const std::string& text) {
         const Course& course = hold(std::move(stored));
         if (const auto& adopt = hostOf(course).adopt) adopt(course);
     }
+    emit restored();
 }
 
 }  // namespace zab

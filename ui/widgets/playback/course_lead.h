@@ -23,6 +23,8 @@ struct StopHost {
     std::function<void(const Course&)> adopt = {};
     /// Returns the captions with the question and with the answer, if one press plays from one to the other.
     std::function<std::pair<int, int>()> captions = {};
+    /// Without this, Back opens the stop and then goes to the second of those captions.
+    std::function<void(Course&)> openAtAnswer = {};
 };
 
 class CourseLead : public QObject {
@@ -41,23 +43,32 @@ public:
     void begin(Course course);
     /// Does the same for a course whose stop is already on the screen.
     void join(Course course);
+    /// Replaces or removes the lecture after an edit, and opens nothing.
+    void setLecture(std::optional<Course> lecture);
     /// Returns false if an ordinary step is due.
     bool press(CourseKey key);
     void leaveStop();
+    void goToStopBefore();
     /// Returns from a side trip.
     void resume();
     void noteVotes(const StopVotes& votes);
 
     /// Returns the course whose stop is on the screen, or nullptr.
     const Course* shown() const;
-    /// Returns the last course that outlasts side trips, or nullptr.
+    /// Whether the run on the screen is that of the course's present stop.
+    bool isAtStopOf(const Course& course) const { return runOf(course).has_value(); }
+    /// Returns the last course that outlasts side trips and is no lecture, or nullptr.
     const Course* kept() const { return m_kept ? &*m_kept : nullptr; }
-    bool isOnSideTrip() const;
+    const Course* lecture() const { return m_lecture ? &*m_lecture : nullptr; }
+    /// Returns the course to which resume() would lead, or nullptr.
+    const Course* interrupted() const;
 
     std::string text() const;
     void restore(const std::string& text);
 
 signals:
+    /// A journal has brought its courses back.
+    void restored();
     /// Next was pressed at the answer of the last stop.
     void ended(const zab::Course& course);
     /// The engine has answered, so the key that has waited for that is to be pressed again.
@@ -66,6 +77,9 @@ signals:
 private:
     const StopHost& hostOf(const Course& course) const { return m_hosts.at(course.stop().index()); }
     std::optional<RunAtStop> runOf(const Course& course) const;
+    /// The one that was used last comes first.
+    std::array<const std::optional<Course>*, 2> lasting() const;
+    std::optional<Course>& slotOf(const Course& course);
     Course& hold(Course course);
     void carryOut(CourseMove move);
     void releaseKey();
@@ -73,8 +87,9 @@ private:
     Shell& m_shell;
     std::array<StopHost, std::variant_size_v<CourseStop>> m_hosts;
     std::function<std::optional<Course>()> m_courseOfLesson;
-    /// A passing course is a side trip too, so it leaves the kept one alone.
-    std::optional<Course> m_kept, m_passing;
+    /// A passing course is a side trip too, so it leaves the others alone. A lecture outlasts any other course.
+    std::optional<Course> m_kept, m_lecture, m_passing;
+    bool m_isLectureNewer = false;
 };
 
 }  // namespace zab

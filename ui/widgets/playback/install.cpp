@@ -6,6 +6,7 @@
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/playback/detour.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/undo_actions.h"
@@ -84,7 +85,9 @@ void addObservedClient(Shell& shell) {
 void installPlayback(Shell& shell) {
     addObservedClient(shell);
     auto* questions = new QuestionWalk(shell);
-    auto* run = new RunActions(shell, *new CourseLead(shell), *questions);
+    auto* course = new CourseLead(shell);
+    new LectureLead(shell, *course, *questions);
+    auto* run = new RunActions(shell, *course, *questions);
     auto* bar = new CaptionBar(shell, *run);
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);

@@ -4,6 +4,7 @@
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "engine/runs/playback/shown_result.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
@@ -11,19 +12,8 @@
 namespace zab {
 
 QuestionWalk::QuestionWalk(Shell& shell) : QObject(&shell), m_shell(shell) {
-    shell.actions.add({.id = "lecture.start",
-                       .label = QT_TRANSLATE_NOOP("Shell", "Go to your first question"),
-                       .keys = "Ctrl+Home",
-                       .menu = {"result", 11},
-                       .isEnabled = [this] { return !examples().empty(); },
-                       .needsSimulator = true},
-                      [this] { goTo(*examples().front(), 0); });
     connect(&shell, &Shell::refreshed, this, &QuestionWalk::refresh);
-    connect(&shell.documents, &Documents::viewWanted, this, [this] { m_isJustOpened = m_owesGreeting = true; });
-    connect(&shell.bench.client, &LabClient::asked, this, [this] {
-        m_isJustOpened = false;
-        m_arrival = {};
-    });
+    connect(&shell.bench.client, &LabClient::asked, this, [this] { m_arrival = {}; });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
         m_posed = kWhicheverIsHere;
         m_revealedForecast = m_hidden = kNone;
@@ -63,8 +53,6 @@ void QuestionWalk::refresh() {
     if (const std::function<void()> arrival = std::exchange(m_arrival, {})) {
         arrival();
         m_shell.actions.refresh();
-    } else if (m_isJustOpened) {
-        greetOpenedLecture();
     }
 }
 
@@ -94,6 +82,14 @@ const OwnQuestion* QuestionWalk::askedAfter(std::int64_t step) const {
     return next == all().end() ? nullptr : &*next;
 }
 
+const OwnQuestion& QuestionWalk::askedAt(std::int64_t step) const {
+    const OwnQuestion* question = askedAfter(kNone);
+    for (const OwnQuestion& one : all())
+        if (one.start.step <= step && !one.text.empty()) question = &one;
+    ZAB_CHECK(question != nullptr);
+    return *question;
+}
+
 bool QuestionWalk::hasNewsSince(const OwnQuestion& question) const {
     const ClusterView& view = *m_shell.bench.feed.view();
     const Trace& trace = m_shell.bench.feed.trace();
@@ -119,6 +115,18 @@ const OwnQuestion* QuestionWalk::shown() const {
     return question && !question->text.empty() && question->start.step != m_hidden ? question : nullptr;
 }
 
+const OwnQuestion* QuestionWalk::standing() const {
+    if (const OwnQuestion* question = shown()) return question;
+    const OwnQuestion* last = reached();
+    return last && (last->text.empty() || showsEarlierAnswer()) ? askedBefore(*last) : last;
+}
+
+bool QuestionWalk::showsAnswer() const {
+    const OwnQuestion* question = shown();
+    if (!question || isAtStart() || hidesForecast()) return false;
+    return question->lastAnswer() && !isStillToTell(*question->lastAnswer());
+}
+
 bool QuestionWalk::isAtStart() const {
     const OwnQuestion* question = shown();
     return m_arrival || (question && question == reached() && !hasNewsSince(*question));
@@ -140,17 +148,6 @@ bool QuestionWalk::hidesForecast() const {
 
 // --- Forward ---------------------------------------------------------------------------------------------------------
 
-std::vector<const BranchInfo*> QuestionWalk::examples() const {
-    const Progress& progress = m_shell.progress();
-    const bool isSandbox = m_shell.isSandbox() && !progress.comparison;
-    if (!isSandbox || std::ranges::none_of(progress.branches, hasOwnQuestions)) return {};
-    std::vector<const BranchInfo*> prepared;
-    for (const BranchInfo* run : runsOfLecture(progress.branches, progress.branch))
-        if (const BranchInfo& best = preparedRunOf(*run, progress.branches); hasOwnQuestions(best))
-            prepared.push_back(&best);
-    return prepared;
-}
-
 bool QuestionWalk::isStillToTell(const Verdict& result) const {
     const ClusterView& view = *m_shell.bench.feed.view();
     if (result.step > view.step) return true;
@@ -160,7 +157,7 @@ bool QuestionWalk::isStillToTell(const Verdict& result) const {
     return view.holdsVerdict && !isCutShort && trace.lastVerdict(trace.size())->event == result.event;
 }
 
-// More will come of the lecturer's actions. A class that has another example ahead stops at the prepared result.
+// A class that has another stop ahead stops at the prepared result.
 bool QuestionWalk::awaitsResult() const {
     const Progress& progress = m_shell.progress();
     const Trace& trace = m_shell.bench.feed.trace();
@@ -168,9 +165,9 @@ bool QuestionWalk::awaitsResult() const {
     const Verdict* newest = trace.lastVerdict(trace.size());
     const std::size_t actions = trace.actions().end();
     const bool hasResult = newest && isStop(*newest) && actions > 0 && newest->step > trace.actions()[actions - 1].step;
-    const std::vector<const BranchInfo*> runs = examples();
-    const bool hasLaterExample = !runs.empty() && runs.back()->id != progress.branch.id;
-    return progress.awaitsVerdict && !(hasResult && hasLaterExample && m_shell.mode.layout().isPresenting());
+    const Course* lecture = m_shell.part<CourseLead>().lecture();
+    const bool hasLaterStop = lecture && lecture->place + 1 < lecture->stops.size();
+    return progress.awaitsVerdict && !(hasResult && hasLaterStop && m_shell.mode.layout().isPresenting());
 }
 
 bool QuestionWalk::revealsForecast() {
@@ -223,31 +220,17 @@ bool QuestionWalk::leadOn() {
     const Progress& progress = m_shell.progress();
     const OwnQuestion* question = shown();
     const std::int64_t read = question ? question->start.step : m_shell.bench.feed.view()->step - 1;
-    if (const OwnQuestion* next = askedAfter(read)) {
+    const OwnQuestion* next = askedAfter(read);
+    if (next && (!standing() || next == standing())) {
         pose(*next);
         return true;
     }
-    const std::vector<const BranchInfo*> runs = examples();
-    if (runs.empty() || (!question && awaitsResult())) return false;
-    // After a what-if in front of the class, the lecture goes on in the run that was prepared.
-    const BranchInfo& prepared = preparedRunOf(progress.branch, progress.branches);
-    const bool presents = m_shell.mode.layout().isPresenting();
-    if (&prepared != &progress.branch) {
-        const auto poseNext = [this, read] {
-            const auto* next = askedAfter(read);
-            pose(next ? *next : all().back());
-        };
-        if (presents) afterShowing(prepared, read, poseNext);
-        return presents;
-    }
-    if (!question && (!presents || all().empty())) return false;
-    const auto own = std::ranges::find(runs, &prepared);
-    if (own != runs.end() && own + 1 != runs.end()) goTo(**(own + 1), 0);
-    else
-        m_shell.messages.post({.owner = "lecture",
-                               .text = tr("That was the last question."),
-                               .until = UserMessage::Until::NextRequest,
-                               .isForClass = true});
+    if (!standing() || (!next && !question && awaitsResult())) return false;
+    // Only in front of the class does a what-if, or what follows a dismissed question, lead on to the next stop.
+    const auto isOfShownRun = [&progress](const LectureStop& stop) { return stop.run == progress.branch.id; };
+    const bool isPrepared = question && std::ranges::any_of(progress.outline, isOfShownRun);
+    if (!next && !isPrepared && !m_shell.mode.layout().isPresenting()) return false;
+    emit passedEnd();
     return true;
 }
 
@@ -263,7 +246,7 @@ bool QuestionWalk::goBack(CourseKey key) {
         // The class skips what has prepared the first question, but the lecturer can step back into it.
         const bool isFirst = !askedBefore(*question), presents = m_shell.mode.layout().isPresenting();
         if (isUnused || (isFirst ? presents : key == CourseKey::Back)) {
-            leadBack(*question);
+            emit passedStart();
         } else {
             m_posed = kNone;
             m_shell.refresh();
@@ -279,17 +262,6 @@ bool QuestionWalk::goBack(CourseKey key) {
     if (earlier) goToResult(*earlier);
     else pose(*question);
     return true;
-}
-
-void QuestionWalk::leadBack(const OwnQuestion& question) {
-    if (const OwnQuestion* earlier = askedBefore(question)) return goToEndOf(*earlier);
-    const std::vector<const BranchInfo*> runs = examples();
-    const auto own = std::ranges::find(runs, &preparedRunOf(m_shell.progress().branch, m_shell.progress().branches));
-    if (own == runs.begin() || own == runs.end()) return;
-    afterShowing(**(own - 1), kNone, [this] {
-        const OwnQuestion& last = all().back();
-        if (const OwnQuestion* asked = last.text.empty() ? askedBefore(last) : &last) goToEndOf(*asked);
-    });
 }
 
 // --- Jumps -----------------------------------------------------------------------------------------------------------
@@ -320,9 +292,12 @@ void QuestionWalk::finishResult(std::function<void()> then) {
     else then();
 }
 
-void QuestionWalk::goToEndOf(const OwnQuestion& question) {
-    if (question.results.empty()) pose(question);
-    else goToResult(*question.results.back().verdict);
+void QuestionWalk::goToEnd(const BranchInfo& run, std::int64_t step) {
+    afterShowing(run, kNone, [this, step] {
+        const OwnQuestion& question = askedAt(step);
+        if (question.results.empty()) pose(question);
+        else goToResult(*question.results.back().verdict);
+    });
 }
 
 void QuestionWalk::goTo(const BranchInfo& run, std::int64_t step) {
@@ -331,12 +306,7 @@ void QuestionWalk::goTo(const BranchInfo& run, std::int64_t step) {
     std::int64_t beforeAnswer = std::max(step, stored.front().step());
     if (std::ranges::any_of(stored, &StoredQuestion::isTitle))
         beforeAnswer = run.deeds.empty() ? 0 : std::min(beforeAnswer, run.deeds.front().step);
-    afterShowing(run, beforeAnswer, [this, step] {
-        const OwnQuestion* question = askedAfter(kNone);
-        for (const OwnQuestion& one : all())
-            if (one.start.step <= step && !one.text.empty()) question = &one;
-        pose(*question);
-    });
+    afterShowing(run, beforeAnswer, [this, step] { pose(askedAt(step)); });
 }
 
 /// Another run first goes to `step`, unless that is kNone.
@@ -350,26 +320,6 @@ void QuestionWalk::afterShowing(const BranchInfo& run, std::int64_t step, std::f
         if (id == m_shell.progress().branch.id && askedAfter(kNone)) then();
     };
     m_shell.refresh();
-}
-
-// A lecture is usually saved at an answer. One that was left in the middle of a run resumes there.
-void QuestionWalk::greetOpenedLecture() {
-    const std::vector<const BranchInfo*> runs = examples();
-    if (runs.empty()) return;
-    const bool isAtEnd = !awaitsResult() || m_shell.bench.feed.view()->now >= m_shell.progress().branch.end;
-    if (m_shell.mode.layout().isPresenting() && isAtEnd) {
-        m_isJustOpened = false;
-        return goTo(*runs.front(), 0);
-    }
-    if (!std::exchange(m_owesGreeting, false)) return;
-    QAction& start = m_shell.actions.action("lecture.start");
-    m_shell.messages.post(
-        {"lecture",
-         tr("This document contains your questions. Click Next to go through them."),
-         UserMessage::Level::Hint,
-         UserMessage::Until::NextRequest,
-         {{start.text(), [&start] { start.trigger(); }},
-          {QCoreApplication::translate("Shell", "Edit your lecture"), [this] { m_shell.show("future"); }}}});
 }
 
 }  // namespace zab

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Leads through the lecturer's own questions: which one the class reads now, and where Next and Back go, also from one
-// ensemble to another.
+// Says which of the lecturer's own questions the class reads now, and leads from its start through its results. What
+// comes before and after it is the course's decision.
 #pragma once
 
 #include "engine/runs/playback/own_questions.h"
@@ -33,13 +33,22 @@ public:
     bool isAtStart() const;
     /// The caption would tell the class how long a write will take.
     bool hidesForecast() const;
-    /// Returns the prepared run of each ensemble that has questions, in the lecture's order.
-    std::vector<const BranchInfo*> examples() const;
+    /// Returns the shown question, or else the last one that was asked before this point, or nullptr.
+    const OwnQuestion* standing() const;
+    /// Returns the question that has begun by that step, or else the first one. The run must have one.
+    const OwnQuestion& askedAt(std::int64_t step) const;
+    /// The class has seen the last result that answers the shown question.
+    bool showsAnswer() const;
+    bool isOnItsWay() const { return m_arrival != nullptr; }
+    /// More will come of the lecturer's actions.
+    bool awaitsResult() const;
 
     /// Returns false if an ordinary step is due.
     bool press(CourseKey key);
     /// Goes to the start of the question that has begun by that step of the run, or else of its first question.
     void goTo(const BranchInfo& run, std::int64_t step);
+    /// Goes to the last result of that question instead.
+    void goToEnd(const BranchInfo& run, std::int64_t step);
     void goToResult(const Verdict& result);
     /// Calls `then` at once, unless the run is playing to a result of the shown question. That is shown first.
     void finishResult(std::function<void()> then);
@@ -47,6 +56,11 @@ public:
     void showNewQuestion() { m_posed = kWhicheverIsHere, m_hidden = kNone; }
     /// Takes the shown question off the screen until the walk comes to it again. The document stays as it is.
     void hideQuestion();
+
+signals:
+    /// A key has led beyond the end of the question, or back beyond its start.
+    void passedEnd();
+    void passedStart();
 
 private:
     static constexpr std::int64_t kNone = -1, kWhicheverIsHere = -2;
@@ -63,7 +77,6 @@ private:
     bool goOn(CourseKey key);
     bool goBack(CourseKey key);
     void refresh();
-    void greetOpenedLecture();
     /// Returns the last question whose start the run has reached, or nullptr.
     const OwnQuestion* reached() const;
     const OwnQuestion* askedBefore(const OwnQuestion& question) const;
@@ -71,13 +84,10 @@ private:
     bool hasNewsSince(const OwnQuestion& question) const;
     bool showsEarlierAnswer() const;
     bool isStillToTell(const Verdict& result) const;
-    bool awaitsResult() const;
     bool revealsForecast();
     bool goToNextResult(const OwnQuestion& question);
     bool leadOn();
-    void leadBack(const OwnQuestion& question);
     void pose(const OwnQuestion& question);
-    void goToEndOf(const OwnQuestion& question);
     void afterShowing(const BranchInfo& run, std::int64_t step, std::function<void()> then);
 
     Shell& m_shell;
@@ -89,7 +99,6 @@ private:
     std::int64_t m_revealedForecast = kNone, m_hidden = kNone;
     /// The questions of another run are known only when that run is shown, and then this is called.
     std::function<void()> m_arrival;
-    bool m_isJustOpened = false, m_owesGreeting = false;
 };
 
 }  // namespace zab

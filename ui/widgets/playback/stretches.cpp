@@ -41,8 +41,8 @@ void Stretches::list() {
     const bool isSandbox = m_shell.isSandbox() && !progress.comparison;
     m_all.clear();
     m_results = m_shell.part<QuestionWalk>().results();
-    for (const BranchInfo* run :
-         isSandbox ? runsOfLecture(progress.branches, progress.branch) : std::vector{&progress.branch}) {
+    for (const BranchInfo* run : isSandbox ? runsOfLecture(progress.branches, progress.branch, progress.outline)
+                                           : std::vector{&progress.branch}) {
         if (run != &progress.branch) {
             m_all.push_back({.otherRun = run->id});
             continue;

@@ -2,6 +2,7 @@
 // Lessons, their questions, and studying alone.
 #include "ui/features/course/poll.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/questions/lecture_poll.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/option_row.h"
 #include "ui/widgets/questions/plan_menus.h"
@@ -58,6 +59,7 @@ std::vector<MenuEntry> scenarioEntries(Shell& shell) {
 
 void installQuestions(Shell& shell) {
     auto* poll = new Poll(shell.bench.client, shell.bench.feed, &shell);
+    new LecturePoll(shell, *poll);
     auto* study = new StudyMode(shell, *poll);
     auto* actions = new QuestionActions(shell, *poll, *study);
     shell.part<CaptionBar>().setOptions(new OptionRow(shell, *poll, *actions, *study));

@@ -3,6 +3,7 @@
 
 #include "engine/teaching/lesson_check/pace.h"
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/questions/progress_file.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
@@ -153,7 +154,8 @@ void LessonMenus::followRun() {
     }
     UserMessage message{"lesson", {}};
     // For a newcomer, the last caption is the takeaway, and Next leads on.
-    const bool leadsOn = lesson ? path() || isStory(*lesson) : state.isOnPath;
+    const bool isOfLecture = m_shell.part<LectureLead>().shownIndex().has_value();
+    const bool leadsOn = isOfLecture || (lesson ? path() || isStory(*lesson) : state.isOnPath);
     if (hasEnded && !state.isPresenting() && !state.isHome && !leadsOn && !m_study.hasRepeated())
         message = endOfLesson(lesson);
     m_shell.messages.post(std::move(message));

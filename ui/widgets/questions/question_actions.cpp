@@ -40,7 +40,7 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
                  .label = QT_TRANSLATE_NOOP("Shell", "Why is that the answer?"),
                  .keys = "Y",
                  .menu = {"question", 2},
-                 .isEnabled = [&poll] { return poll.isRevealed() && !poll.isOfClaim(); }},
+                 .isEnabled = [&poll] { return poll.isRevealed() && poll.hasEvidence(); }},
                 [this] {
                     if (!isAtAnswer()) m_shell.bench.client.seek(m_poll.question()->revealedStep);
                     m_shell.bench.lens.select(Selection::ofEvent(m_poll.question()->evidence.event));
@@ -131,7 +131,7 @@ void QuestionActions::choose(std::size_t option) {
 }
 
 std::optional<std::size_t> QuestionActions::discussedOption() const {
-    if (!m_poll.isRevealed() || m_poll.isOfClaim()) return std::nullopt;
+    if (!m_poll.isRevealed() || !m_poll.hasEvidence()) return std::nullopt;
     const Question& question = *m_poll.question();
     std::optional<std::size_t> option = m_clicked ? m_clicked : m_study.firstChoice();
     if (option) return option == question.right ? std::nullopt : option;

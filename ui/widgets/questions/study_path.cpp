@@ -28,13 +28,33 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Pract
                        .menu = {"lessons.start", 1}},
                       [this] { resume(secondHour()); });
     m_course.setCourseOfLesson([this] { return courseFromEndedLesson(); });
-    m_course.setHost<const CourseLesson*>(
-        {[this](const Course& course) { m_lessons.openInPlan(*std::get<const CourseLesson*>(course.stop())); }});
+    const auto openLesson = [this](const Course& course) {
+        if (course.kind == Course::Kind::Lecture) m_lessons.setPlan(nullptr);
+        m_lessons.openInPlan(*std::get<const CourseLesson*>(course.stop()));
+    };
+    m_course.setHost<const CourseLesson*>({.open = openLesson,
+                                           .runOf = [this](const Course& course) { return runOfLesson(course); },
+                                           .captions = [] { return std::pair(1, INT_MAX); }});
     connect(&m_course, &CourseLead::ended, this, &StudyPath::endCourse);
     connect(&shell.documents, &Documents::opened, this,
             [this] { m_hasTakenPath = StudyRecord::isFinished(firstHour()); });
     connect(&practice, &Practice::pathWanted, this, [this] { resume(StudyRecord::currentPath()); });
     connect(&shell, &Shell::refreshed, this, &StudyPath::followRun);
+}
+
+// Any other course is made at the end of a lesson, so only a lecture stays with one.
+std::optional<RunAtStop> StudyPath::runOfLesson(const Course& course) const {
+    if (course.kind != Course::Kind::Lecture || m_shell.mode.state().isRunOfGuide) return std::nullopt;
+    const CourseLesson* lesson = std::get<const CourseLesson*>(course.stop());
+    const Progress& progress = m_shell.progress();
+    if (m_shell.isOpening())
+        return m_shell.bench.client.script().title == lesson->title ? std::optional(RunAtStop()) : std::nullopt;
+    const BranchInfo& root = ensembleOf(progress.branch, progress.branches);
+    if (root.id != BranchInfo::kLesson || !root.script || root.script->title != lesson->title) return std::nullopt;
+    const bool isWhatIf = progress.branch.id != BranchInfo::kLesson;
+    return RunAtStop{.isAtQuestion = progress.beat <= 1 && !progress.playing,
+                     .isAnswered = progress.beat == progress.beats && !progress.playing,
+                     .isWhatIf = isWhatIf};
 }
 
 void StudyPath::resume(const Plan& path) {

@@ -36,6 +36,7 @@ private:
     std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
     void rejoin();
     void followRun();
+    std::optional<RunAtStop> runOfLesson(const Course& course) const;
     std::optional<Course> courseFromEndedLesson() const;
     void endCourse(const Course& course);
     void showEnd(const Plan* path);

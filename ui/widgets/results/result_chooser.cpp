@@ -5,8 +5,8 @@
 #include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/playback/question_walk.h"
-#include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/results/question_dialog.h"
 #include "ui/widgets/results/result_editor.h"
 #include "ui/widgets/shell/shell.h"
@@ -66,7 +66,7 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .tip = QT_TRANSLATE_NOOP(
                            "Shell", "Shows your own question to the class, and gives it a section in the handout"),
                        .keys = "Shift+Q",
-                       .menu = {"result", 10},
+                       .menu = {"lecture", 10},
                        .button = {.label = QT_TRANSLATE_NOOP("Shell", "Your question…")},
                        .isEnabled = mayAsk},
                       [this, &shell] { shell.part<QuestionWalk>().finishResult([this] { ask(false); }); });
@@ -74,7 +74,7 @@ ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .label = QT_TRANSLATE_NOOP("Shell", "Dismiss the question"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "What you do next is no longer part of its answer"),
                        .keys = "Shift+X",
-                       .menu = {"result", 10},
+                       .menu = {"lecture", 12},
                        .isEnabled = [&shell] { return shell.part<QuestionWalk>().shown() != nullptr; }},
                       [this] { dismiss(); });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] {
@@ -159,16 +159,19 @@ void ResultChooser::edit() {
     openOverWindow(*editor, m_shell);
 }
 
-void ResultChooser::storeEdit(const BranchInfo& run, const ResultChoice& edited) {
+EditHistory::Edit ResultChooser::editOfChoice(const BranchInfo& run, const ResultChoice& edited) {
     const ResultChoice before = choiceAt(edited.at, run.choices);
     const auto store = [this, id = run.id](const ResultChoice& choice) {
         m_sent = m_sentToStore = choice;
         m_shell.bench.client.post(SetChoice{id, choice});
     };
-    store(edited);
-    if (edited == before) return;
-    m_shell.part<EditHistory>().note(
-        {[store, before] { store(before); }, [store, edited] { store(edited); }, run, true});
+    return {[store, before] { store(before); }, [store, edited] { store(edited); }, run, true};
+}
+
+void ResultChooser::storeEdit(const BranchInfo& run, const ResultChoice& edited) {
+    EditHistory::Edit edit = editOfChoice(run, edited);
+    edit.redo();
+    if (edited != choiceAt(edited.at, run.choices)) m_shell.part<EditHistory>().note(std::move(edit));
 }
 
 bool ResultChooser::isAtFirstElection() const {
@@ -195,13 +198,15 @@ void ResultChooser::ask(bool isAboutResult) {
     std::string text = texts.asks() ? texts.question : std::string();
     if (old) text = old->text;
     const bool offersResult = !old && (answered || isAtFirstElection());
-    auto* dialog = new QuestionDialog(QString::fromStdString(text), offersResult, &m_shell.window);
+    const LectureStop* stop = m_shell.part<LectureLead>().shownStop();
+    const StopDetails details = stop && stop->question.text == text ? stop->details : StopDetails();
+    auto* dialog = new QuestionDialog(QString::fromStdString(text), details, offersResult, &m_shell.window);
     if (isAboutResult && offersResult) dialog->chooseResult();
     if (questions.shown() && !old) dialog->offerToDismiss(m_shell.actions.action("lecture.dismiss"));
     connect(dialog, &QDialog::accepted, this, [this, dialog, start, titled, answered] {
         const std::optional<RunPlace> result = dialog->isAboutResult() ? answered : titled;
         const RunPlace place = result.value_or(dialog->isAboutResult() ? m_shell.progress().start : start);
-        store(m_shell.progress().branch, {dialog->question(), place, result.has_value()});
+        store(m_shell.progress().branch, {dialog->question(), place, result.has_value()}, dialog->details());
     });
     openOverWindow(*dialog, m_shell);
 }
@@ -214,26 +219,45 @@ void ResultChooser::dismiss() {
     const bool isAtStart = questions.isAtStart();
     if (!isAtStart && view.step >= question.end) return m_shell.actions.action("run.next").trigger();
     const auto liesAhead = [&view](const OwnQuestion::Result& one) { return one.verdict->step > view.step; };
-    const bool isPrepared = m_shell.progress().actsLater || std::ranges::any_of(question.results, liesAhead);
+    const bool isPrepared =
+        m_shell.progress().isSealed || m_shell.progress().actsLater || std::ranges::any_of(question.results, liesAhead);
     const bool isEditing = !isAtStart && !m_shell.mode.layout().isPresenting();
     if ((isPrepared && !isEditing) || (isAtStart && question.titled)) return questions.hideQuestion();
     store(m_shell.progress().branch,
           isAtStart ? StoredQuestion{{}, question.start} : StoredQuestion{kNoQuestion, {view.step, view.now}});
 }
 
-void ResultChooser::reword(const BranchInfo& run, const StoredQuestion& question) {
-    auto* dialog = new QuestionDialog(QString::fromStdString(question.text), false, &m_shell.window);
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog, run, question] { store(run, {dialog->question(), question.at, question.isTitle}); });
+void ResultChooser::reword(const BranchInfo& run, const LectureStop& stop) {
+    auto* dialog = new QuestionDialog(QString::fromStdString(stop.question.text), stop.details, false, &m_shell.window);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, run, old = stop.question] {
+        store(run, {dialog->question(), old.at, old.isTitle}, dialog->details());
+    });
     openOverWindow(*dialog, m_shell);
 }
 
-void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question) {
-    if (question.isTitle) {
-        ResultChoice edited = choiceAt(question.at, run.choices);
-        edited.title = question.text;
-        return storeEdit(run, edited);
-    }
+void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question, const StopDetails& details) {
+    ResultChoice titled = choiceAt(question.at, run.choices);
+    const std::string before = question.isTitle ? titled.title : textsAt(question.at.step, run.bookmarks).question;
+    titled.title = question.text;
+    EditHistory::Edit edit = question.isTitle ? editOfChoice(run, titled) : editOfBookmark(run, question);
+    const LectureOutline outline = m_shell.progress().outline;
+    const LectureStop stop{{}, ensembleOf(run, m_shell.progress().branches).id, run.id, question, details};
+    const auto old = std::ranges::find_if(outline, [&stop](const LectureStop& one) { return one.isSameStop(stop); });
+    const bool hasChanged = question.text != before || details != (old == outline.end() ? StopDetails() : old->details);
+    LabClient& client = m_shell.bench.client;
+    edit.undo = [&client, outline, restoreText = edit.undo] {
+        restoreText();
+        client.post(SetOutline{outline});
+    };
+    edit.redo = [&client, stop, storeText = edit.redo] {
+        storeText();
+        client.post(DescribeStop{stop});
+    };
+    edit.redo();
+    if (hasChanged) m_shell.part<EditHistory>().note(std::move(edit));
+}
+
+EditHistory::Edit ResultChooser::editOfBookmark(const BranchInfo& run, const StoredQuestion& question) {
     // The bookmark may have gained a note by the time that the edit is undone.
     const auto put = [this, place = question.at](const std::vector<int>& ids, const std::string& text) {
         for (int shown = m_shell.progress().branch.id; const int id : ids) {
@@ -254,10 +278,8 @@ void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question)
         if (!at || textsAt(question.at.step, at->bookmarks).question != before) break;
         holders.insert(holders.begin(), at->id);
     }
-    EditHistory::Edit edit{[put, holders, before] { put(holders, before); },
-                           [put, id = run.id, text = question.text] { put({id}, text); }, run, true};
-    edit.redo();
-    if (question.text != before) m_shell.part<EditHistory>().note(std::move(edit));
+    return {[put, holders, before] { put(holders, before); },
+            [put, id = run.id, text = question.text] { put({id}, text); }, run, true};
 }
 
 // A result keeps the view in which it first appeared, or to which the lecturer has switched there. Opening a document

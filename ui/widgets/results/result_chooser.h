@@ -2,14 +2,15 @@
 // Lets the lecturer choose which question and which answer the class sees, and remembers the view of each result.
 #pragma once
 
+#include "engine/runs/document/outline.h"
 #include "engine/runs/playback/shown_result.h"
+#include "ui/widgets/playback/undo_actions.h"
 
 #include <QObject>
 
 namespace zab {
 
 class Shell;
-struct StoredQuestion;
 
 class ResultChooser : public QObject {
     Q_OBJECT
@@ -26,10 +27,10 @@ public:
     /// This differs from the shown choice while the lecturer glances at a topic instead of their own answer.
     ResultChoice stored() const;
 
-    /// Asks for the new text of a question of that run.
-    void reword(const BranchInfo& run, const StoredQuestion& question);
+    /// Asks for the new text, options and note of a question of that run.
+    void reword(const BranchInfo& run, const LectureStop& stop);
     /// An empty text removes the question.
-    void store(const BranchInfo& run, const StoredQuestion& question);
+    void store(const BranchInfo& run, const StoredQuestion& question, const StopDetails& details = {});
 
 private:
     bool requireResult();
@@ -38,6 +39,8 @@ private:
     void show(std::string_view topic, std::string line = {});
     void showNextTopic();
     void edit();
+    EditHistory::Edit editOfChoice(const BranchInfo& run, const ResultChoice& edited);
+    EditHistory::Edit editOfBookmark(const BranchInfo& run, const StoredQuestion& question);
     void storeEdit(const BranchInfo& run, const ResultChoice& edited);
     /// Returns whether the run rests at the end of its first election, which is no experiment and has no title.
     bool isAtFirstElection() const;

@@ -155,7 +155,7 @@ void installSandbox(Shell& shell) {
     shell.actions.add({.id = "lecture.table",
                        .label = QT_TRANSLATE_NOOP("Shell", "Open this example's table…"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts another ensemble from the same numbers"),
-                       .menu = {"lecture", 13},
+                       .menu = {"lecture.edits", 13},
                        .isEnabled = hasTable},
                       [ensemble] { ensemble->reopenTable(); });
     if constexpr (platform::kHasSockets)

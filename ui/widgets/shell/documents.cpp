@@ -177,15 +177,19 @@ void Documents::replaceBy(Document document, const QString& path) {
     const std::string view = document.view;
     m_name = QString::fromStdString(document.futures.front().info.script->file);
     useOwnTranslations(scriptOfAll(document));
-    setSaved(path, document.futures);
+    setSaved(path, document);
     m_bench.client.openDocument(std::move(document));
+    emit replaced();
     emit opened(m_name);
     if (!view.empty()) emit viewWanted(view);
 }
 
 void Documents::startAnew() {
     const ShippedScript& ready = shippedScripts().front();
-    guarded([this, &ready] { replaceBy(documentOf(*ready.script, ready.text), {}); });
+    guarded([this, &ready] {
+        emit startedAnew();
+        replaceBy(documentOf(*ready.script, ready.text), {});
+    });
 }
 
 void Documents::recover(Document document, const QString& path, const QDateTime& knownAt) {
@@ -252,7 +256,7 @@ void Documents::save(const QString& path, const std::function<void()>& then) {
         if (const QString why = text.size() > Document::kMostBytes ? tooLarge : writeWholeFile(path, text, holdsRealPassword(document)); !why.isEmpty())
             return emit failed(tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(path), why));
         remember(QFileInfo(path).absoluteFilePath());
-        setSaved(QFileInfo(path).absoluteFilePath(), document.futures);
+        setSaved(QFileInfo(path).absoluteFilePath(), document);
         emit saved(path);
         if (then) QTimer::singleShot(0, this, then);   // not in the middle of a batch
     };
@@ -266,11 +270,12 @@ void Documents::fetchText(const std::function<void(const QByteArray&)>& take) {
     }});
 }
 
-void Documents::setSaved(const QString& path, const std::vector<SavedFuture>& futures) {
+void Documents::setSaved(const QString& path, const Document& document) {
     m_path = path;
     m_knownAt = QFileInfo(path).lastModified();
     m_saved.clear();
-    for (const SavedFuture& future : futures)
+    m_savedOutline = document.outline;
+    for (const SavedFuture& future : document.futures)
         if (future.info.hasWork()) m_saved.push_back(future.info);
     m_isModified = false;
     emit stateChanged();
@@ -282,7 +287,7 @@ void Documents::lookForChanges() {
     std::vector<const BranchInfo*> worked;
     for (const BranchInfo& branch : m_bench.feed.progress().branches)
         if (branch.hasWork()) worked.push_back(&branch);
-    const bool isModified = !std::ranges::equal(worked, m_saved, isSame);
+    const bool isModified = !std::ranges::equal(worked, m_saved, isSame) || !isSameLecture(m_bench.feed.progress().outline, m_savedOutline);
     if (std::exchange(m_isModified, isModified) != isModified) emit stateChanged();
 }
 

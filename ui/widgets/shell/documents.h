@@ -101,6 +101,10 @@ public:
 
 signals:
     void opened(const QString& name);
+    /// Another document has taken the place of the last one. opened() follows.
+    void replaced();
+    /// The user wants a clean slate. replaced() follows.
+    void startedAnew();
     void saved(const QString& path);
     /// path(), knownAt() or isModified().
     void stateChanged();
@@ -119,7 +123,7 @@ private:
     /// `deed` loses what is not saved.
     bool guarded(const std::function<void()>& deed);
     void replaceBy(Document document, const QString& path);
-    void setSaved(const QString& path, const std::vector<SavedFuture>& futures);
+    void setSaved(const QString& path, const Document& document);
     void lookForChanges();
     void remember(const QString& path);
 
@@ -131,6 +135,7 @@ private:
     QString m_path;
     QDateTime m_knownAt;
     std::vector<BranchInfo> m_saved;   ///< those with work in them, as the file has them
+    LectureOutline m_savedOutline;
     bool m_isModified = false;
     std::function<void(std::function<void()>)> m_guard;
     std::function<std::string()> m_view;

@@ -58,7 +58,7 @@ WindowLayout layoutFor(const WindowState& state) {
     if (layout.hasMessageRow && isTall && state.bottomDrawer.empty())
         layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
     layout.actionStrip = !state.followsLesson && !layout.isQuiet && !setsUp;
-    layout.options = state.hasQuestion || state.hasClaim;
+    layout.options = state.hasQuestion || state.hasClaim || state.hasOwnOptions;
     layout.presenterNotes = state.hasPresenterView && layout.hasClassWindow && state.isScreenPrivate;
     layout.presenterStrip = state.hasPresenterView && !layout.presenterNotes;
     layout.view = !state.chosenView.empty() ? state.chosenView : state.heldView;

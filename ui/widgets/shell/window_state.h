@@ -33,6 +33,7 @@ struct WindowState {
     bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting
     bool hasQuestion = false;
+    bool hasOwnOptions = false;   ///< A question of the lecturer's shows its options.
     bool hasClaim = false;        ///< The walk through the study note offers its three grades as options.
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.

@@ -68,11 +68,13 @@ private slots:
         row("claim what-if", 1, Back, OrdinaryStep, 1);
         row("claim answered late", 1, Next, Nothing, 1);
         row("claim asked late", 1, Back, Nothing, 1);
-        row("problem asked", 1, Next, OrdinaryStep, 1);
+        row("problem", 1, Next, OrdinaryStep, 1);
         row("problem answered", 1, Next, OpenStop, 2);
         row("problem answered", 2, Step, End, 2);
         row("problem what-if", 1, Next, OrdinaryStep, 1);
-        row("problem asked", 1, Back, OrdinaryStep, 1);
+        row("problem", 1, Back, OrdinaryStep, 1);
+        row("lesson asked", 1, Back, OpenAtAnswer, 0);
+        row("lesson what-if asked", 1, Back, OrdinaryStep, 1);
         row("problem answered late", 1, Next, Nothing, 1);
     }
     void aKeyDoesWhatTheTableSays() {

@@ -166,7 +166,7 @@ private slots:
         m_window->client().playScript();
         rest();
         click("home");
-        QVERIFY(!button("start"));
+        QVERIFY(!button("done"));
         for (const char* lesson : {"lesson.1", "lesson.16"}) {
             trigger(lesson);
             while (progress().beat < progress().beats) {

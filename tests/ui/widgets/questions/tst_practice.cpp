@@ -267,7 +267,7 @@ private slots:
             walk();
         }
         trigger("home");
-        QCOMPARE(homeLine("practice"), "Mastered ●○○○○○○○○○○");
+        QCOMPARE(homeLine("practice"), "Mastered: 1 of 11");
         QCOMPARE(button("practice")->toolTip(), "Skills mastered: 1 of 11");
         trigger("study.progress");
         QCOMPARE(button("skill-catching-up")->text(), "Catching up: mastered ✓");

@@ -164,7 +164,7 @@ private slots:
         crash(5);
         saveAndReopen();
         QVERIFY(caption().contains("S4 took over"));
-        clickText("Go to your first question");
+        clickText("Go to the start of your lecture");
         QVERIFY(onWall() == Screen({"Who takes over?", {}}) && view().leader == ServerId{5});
     }
 

@@ -17,7 +17,7 @@ using namespace zab::tests;
 class TestQuestionWalk : public OwnQuestionsFixture {
     Q_OBJECT
 
-    static constexpr const char* kEnd = "That was the last question.";
+    static constexpr const char* kEnd = "That was the end of the lecture.";
 
     void openCase(const QString& name) {
         QVERIFY(shell().documents.open(ZAB_SOURCE_DIR "/tests/ui/widgets/results/lectures/" + name + ".lab"));
@@ -26,9 +26,7 @@ class TestQuestionWalk : public OwnQuestionsFixture {
     bool isAtEnd() const { return message("lecture") == kEnd; }
     QStringList storedQuestions() const {
         QStringList texts;
-        for (const BranchInfo* run : part<QuestionWalk>().examples())
-            for (const StoredQuestion& question : storedQuestionsOf(*run))
-                texts << QString::fromStdString(question.text);
+        for (const LectureStop& stop : progress().outline) texts << QString::fromStdString(stop.question.text);
         return texts;
     }
     std::size_t resultsOfShownRun() const {
