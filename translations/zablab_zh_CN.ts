@@ -5546,6 +5546,10 @@
         <source>the options of a stop must belong to a question, be at least two, and have one that is marked &apos;right&apos;</source>
         <translation>环节的选项必须属于一个问题，至少有两项，并且其中一项标有“right”</translation>
     </message>
+    <message>
+        <source>a stop with options or a note names a question that its branch does not have</source>
+        <translation>某个带有选项或备注的环节所指的问题，在它的分支中并不存在</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6433,6 +6437,10 @@
     <message>
         <source>Is this claim right? “%1”</source>
         <translation>这条说法对吗？“%1”</translation>
+    </message>
+    <message>
+        <source>Cover what you have not reached yet, because a picture can answer an earlier question.</source>
+        <translation>请遮住还没做到的部分，后面的画面可能透露前面问题的答案。</translation>
     </message>
 </context>
 <context>

@@ -54,7 +54,7 @@ void Habits::planOpening() {
     if (place == Place::Sandbox || place == Place::Traffic || place == Place::Challenge) m_role = Role::Experimenter;
     if (place == Place::Lecture || place == Place::OwnLecture || place == Place::Table) m_role = Role::Lecturer;
     const QString link = launches ? "launch " : "paste ";
-    const QString lecture = anyOf({"simulated_user/three-examples.lab", "simulated_user/three-examples.lab",
+    const QString lecture = anyOf({"simulated_user/three-examples.lab", "compat/lecture-format-6.lab",
                                    "ui/widgets/results/lectures/two-tables.lab"});
     const auto entries = below(2) == 0 ? guideClaims() : guideQuestions();
     const QString entry = entries[static_cast<std::size_t>(below(std::ssize(entries)))].id;

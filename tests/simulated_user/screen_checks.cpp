@@ -140,8 +140,11 @@ void ScreenChecks::checkClaim() {
             if (m_heading == GuideRun::tr("Claim: %1").arg(guideWords(claim.question))) m_claim = &claim;
     }
     const Poll& poll = m_computer.shell().part<Poll>();
-    if (poll.question() && !poll.isOfClaim() &&
-        (!progress.asking || progress.asking->question.get() != poll.question()))
+    const auto isAskedHere = [&](const LectureStop& stop) {
+        return stop.run == progress.branch.id && stop.question.text == poll.question()->text;
+    };
+    const bool isOfRun = progress.asking && progress.asking->question.get() == poll.question();
+    if (poll.question() && !poll.isOfClaim() && !isOfRun && std::ranges::none_of(progress.outline, isAskedHere))
         reportFault("The options are those of another run", poll.question()->text.c_str());
     if (!m_claim) return;
     const std::optional<std::string> file =

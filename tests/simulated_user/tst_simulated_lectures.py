@@ -6,7 +6,7 @@ import unittest
 
 from visits import ALL, Visit, first_seed, in_parallel, setting
 
-LECTURES = ["simulated_user/whole-class.lab", "simulated_user/whole-class.lab", "simulated_user/three-examples.lab",
+LECTURES = ["compat/lecture-format-6.lab", "compat/lecture-format-6.lab", "simulated_user/three-examples.lab",
             "ui/widgets/results/lectures/two-tables.lab", "ui/widgets/results/lectures/follower-then-leader.lab"]
 DETOURS = [
     ["menu write"], ["menu read", "key PgDown"], ["menu lock", "key Space"], ["menu client.add", "key Ctrl+Z"],

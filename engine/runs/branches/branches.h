@@ -89,7 +89,7 @@ public:
     /// While a class is watching, an action in a run that was prepared before is a what-if, also at its very end.
     void setTeaching(bool isTeaching);
     bool isSealed() const;
-    /// Gives the stop of that question or built-in its details. An unknown one is added.
+    /// Gives the stop of that question its details. A question of a what-if becomes a stop by having any.
     void describeStop(const LectureStop& described);
 
     // Undo and Redo (branches_undo.cpp).

@@ -56,7 +56,7 @@ std::shared_ptr<const Script> scriptUpToDamage(std::string& text, int firstLine,
                                                std::optional<ScriptError>& damage) {
     constexpr int kMostCuts = 20;  // a cut may leave a question without its answer, which is cut as well
     for (int cuts = 0; cuts < kMostCuts; ++cuts) {
-        auto parsed = parseScript(std::string(static_cast<std::size_t>(firstLine - 1), '\n').append(text), file);
+        auto parsed = parseScript(text, file, {}, {}, firstLine);
         if (auto* script = std::get_if<Script>(&parsed)) return std::make_shared<const Script>(std::move(*script));
         const ScriptError& error = std::get<ScriptError>(parsed);
         if (!damage) damage = error;
@@ -211,9 +211,9 @@ private:
         std::vector<BranchInfo> all;
         all.reserve(m_document.futures.size());
         for (const SavedFuture& future : m_document.futures) all.emplace_back(future.info).end = future.played.time;
-        bool hasBadOptions = false;
-        m_document.outline = m_outline.finish(m_ids, all, hasBadOptions);
-        if (hasBadOptions && !m_document.damage) m_document.damage = {m_file, 0, 0, say::stopNeedsRightOption};
+        Phrase problem;
+        m_document.outline = m_outline.finish(m_ids, all, problem);
+        if (!problem.empty() && !m_document.damage) m_document.damage = {m_file, 0, 0, problem};
     }
 
     /// The warnings of the first script are those of the whole file.
@@ -237,6 +237,7 @@ private:
             if (!isShownWhole) m_warnings.push_back({m_file, m_line, 1, say::ownTextIsTooLong(kLongestOwnText)});
             if (m_firstLine > 0) m_savedBranch->text += raw;
         } catch (const ParseFailure& f) {
+            if (!m_savedBranch) m_outline.passDamage();
             if (!m_document.damage) m_document.damage = {m_file, m_line, f.column, f.message};
         }
     }

@@ -35,11 +35,9 @@ RunPlace takeRunPlace(script::LineReader& line) {
     return {line.number(say::inputsBefore, 0, Document::kMostSteps), time};
 }
 
-// A stop that cannot be read still takes the lines below it, so that they do not go to the stop before.
 bool OutlineReader::take(script::LineReader& line) {
     if (line.acceptWord("stop")) {
-        m_stops.emplace_back();
-        m_stops.back() = takeStop(line);
+        m_stops.push_back(takeStop(line));
     } else if (!m_stops.empty() && line.acceptWord("option")) {
         takeOption(line, m_stops.back().details);
     } else if (!m_stops.empty() && line.acceptWord("note")) {
@@ -51,7 +49,7 @@ bool OutlineReader::take(script::LineReader& line) {
 }
 
 LectureOutline OutlineReader::finish(const std::map<int, int>& ids, const std::vector<BranchInfo>& all,
-                                     bool& hasBadOptions) {
+                                     Phrase& problem) {
     const std::map<int, int> roots = ensembleIdsOf(all);
     for (LectureStop& stop : m_stops) {
         const auto run = ids.find(stop.run);
@@ -61,10 +59,14 @@ LectureOutline OutlineReader::finish(const std::map<int, int>& ids, const std::v
         const bool canBeAsked =
             details.options.size() >= StopDetails::kLeastOptions && details.right != kNoOptionIsRight;
         if (details.options.empty() || (canBeAsked && stop.builtIn.empty())) continue;
-        hasBadOptions = true;
+        problem = say::stopNeedsRightOption;
         details = {.note = details.note};
     }
-    return outlineOf(m_stops, all);
+    LectureOutline outline = outlineOf(m_stops, all);
+    const auto hasDetails = [](const LectureStop& stop) { return stop.details != StopDetails(); };
+    if (std::ranges::count_if(outline, hasDetails) < std::ranges::count_if(m_stops, hasDetails))
+        problem = say::stopHasNoQuestion;
+    return outline;
 }
 
 }  // namespace zab

@@ -14,9 +14,10 @@ class OutlineReader {
 public:
     /// Returns false if the line is none of an outline. Throws ParseFailure if it is a wrong one.
     bool take(script::LineReader& line);
-    /// `ids` has the id of each branch by its number in the file. Options of which none is right are left out, and so
-    /// is a single one. Then `hasBadOptions` becomes true.
-    LectureOutline finish(const std::map<int, int>& ids, const std::vector<BranchInfo>& all, bool& hasBadOptions);
+    /// The lines below one that could not be read must not go to the stop before it.
+    void passDamage() { m_stops.emplace_back(); }
+    /// `ids` has the id of each branch by its number in the file. `problem` says what could not be kept.
+    LectureOutline finish(const std::map<int, int>& ids, const std::vector<BranchInfo>& all, Phrase& problem);
 
 private:
     LectureOutline m_stops;

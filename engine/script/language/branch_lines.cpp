@@ -71,13 +71,13 @@ bool isServersLine(const SourceLine& line) {
     }
 }
 
-FileLines::FileLines(std::string_view text, std::string_view file, const FileReader& readFile)
+FileLines::FileLines(std::string_view text, std::string_view file, const FileReader& readFile, int firstLine)
     : m_text(text), m_isWholeZooCfg(script::isWholeZooCfg(text, file)) {
     std::vector<SourceLine> shared;
     if (m_isWholeZooCfg)
         for (ZooLine& line : readWholeZooCfg(text))
-            shared.push_back({line.line, line.source, &m_properties.emplace_back(std::move(line))});
-    const int end = m_isWholeZooCfg ? shared.back().number : splitLabFile(shared);
+            shared.push_back({line.line += firstLine - 1, line.source, &m_properties.emplace_back(std::move(line))});
+    const int end = m_isWholeZooCfg ? shared.back().number : splitLabFile(shared, firstLine);
     addDynamicFile(shared, {}, readFile);
     for (BranchLines& branch : m_branches) {
         addDynamicFile(branch.lines, shared, readFile);
@@ -87,9 +87,8 @@ FileLines::FileLines(std::string_view text, std::string_view file, const FileRea
 }
 
 /// Gives the line after the last.
-int FileLines::splitLabFile(std::vector<SourceLine>& shared) {
+int FileLines::splitLabFile(std::vector<SourceLine>& shared, int number) {
     const Scenario noServers;
-    int number = 1;
     for (std::string_view text = m_text; !text.empty();) {
         std::vector<SourceLine>& lines = m_branches.empty() ? shared : m_branches.back().lines;
         const SourceLine source{number, text};

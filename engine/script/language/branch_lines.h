@@ -23,7 +23,7 @@ struct BranchLines {
 class FileLines {
 public:
     /// Throws ParseFailure with its line. O(length).
-    FileLines(std::string_view text, std::string_view file, const FileReader& readFile);
+    FileLines(std::string_view text, std::string_view file, const FileReader& readFile, int firstLine = 1);
     FileLines(const FileLines&) = delete;
     FileLines& operator=(const FileLines&) = delete;
     ~FileLines() = default;
@@ -36,7 +36,7 @@ public:
     std::string portableText(const Script& script) const;
 
 private:
-    int splitLabFile(std::vector<SourceLine>& shared);
+    int splitLabFile(std::vector<SourceLine>& shared, int number);
     void addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared,
                         const FileReader& readFile);
 

@@ -230,10 +230,10 @@ Phrase ScriptError::phrase() const {
 
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) { return parseScript(bytes, file, {}); }
 
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile) {
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile, int firstLine) {
     const std::string_view whole = script::withoutPadding(bytes);
     try {
-        const script::FileLines lines(whole, file, readFile);
+        const script::FileLines lines(whole, file, readFile, firstLine);
         const std::vector<script::BranchLines>& branches = lines.branches();
         std::set<std::string> names;
         for (const script::BranchLines& branch : branches) names.insert(branch.name);
@@ -246,9 +246,11 @@ std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std:
         return first;
     } catch (const ParseFailure& f) {
         if (script::isYaml(whole, file)) return ScriptError{file, 0, 0, say::fileIsYaml};
-        if (isForShell(whole, f.line)) return ScriptError{file, f.line, 1, say::shellLineInFile};
+        if (isForShell(whole, f.line - firstLine + 1)) return ScriptError{file, f.line, 1, say::shellLineInFile};
         // A zoo.cfg may be in any encoding that keeps ASCII.
-        return (script::isWholeZooCfg(whole, file) ? std::nullopt : encodingProblem(whole, file)).value_or(ScriptError{file, f.line, f.column, f.message});
+        std::optional<ScriptError> badBytes = script::isWholeZooCfg(whole, file) ? std::nullopt : encodingProblem(whole, file);
+        if (badBytes && badBytes->line > 0) badBytes->line += firstLine - 1;
+        return badBytes.value_or(ScriptError{file, f.line, f.column, f.message});
     }
 }
 

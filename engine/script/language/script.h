@@ -92,8 +92,8 @@ struct Script {
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file);
 /// The content of a file that a script names, or nothing. The engine reads no files itself.
 using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
-/// The same where `usual` holds for whatever the script does not say, its servers included. `readFile` hands in a dynamicConfigFile.
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile = {});
+/// The same where `usual` holds for whatever the script does not say, its servers included. `readFile` hands in a dynamicConfigFile. The bytes begin in `firstLine` of their file.
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile = {}, int firstLine = 1);
 /// The script itself, then its others.
 std::vector<Script> branchesOf(Script script);
 /// What a person types while a scenario runs: one line, with a statement for each of the servers that it names. Set-up lines are an error there.

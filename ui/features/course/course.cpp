@@ -28,7 +28,7 @@ struct StopIds {
 CourseMove goForward(Course course, const RunAtStop& run, bool isSingleStep) {
     using enum CourseRequest;
     if (run.isWhatIf) {
-        const bool hasEnded = run.playsToAnswer && !isSingleStep && !run.isPlaying && !run.awaitsResult;
+        const bool hasEnded = run.returnsFromWhatIf && !isSingleStep && !run.isPlaying && !run.awaitsResult;
         return {std::move(course), hasEnded ? OpenStop : OrdinaryStep};
     }
     if (run.isAnswered) return afterLeavingStop(std::move(course));
@@ -62,7 +62,8 @@ CourseMove afterKey(Course course, const RunAtStop& run, CourseKey key) {
     const bool isSingleStep = key == CourseKey::Step || key == CourseKey::StepBack;
     course.waitingKey.reset();
     const bool staysInRun = run.isWhatIf || (!run.playsToAnswer && !run.isAtQuestion);
-    if (goesBack && staysInRun) return {std::move(course), CourseRequest::OrdinaryStep};
+    if (goesBack && staysInRun && (isSingleStep || !run.isLate))
+        return {std::move(course), CourseRequest::OrdinaryStep};
     if (run.isLate) {
         course.waitingKey = key;
         return {std::move(course), CourseRequest::Nothing};

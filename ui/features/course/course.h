@@ -26,7 +26,8 @@ struct QuestionStop {
 /// A lesson, an entry of the study guide, a problem, one question of a lesson, or one of the lecturer's.
 using CourseStop = std::variant<const CourseLesson*, const GuideEntry*, ProblemStop, StudyRecord::Item, QuestionStop>;
 
-/// It stays the same in another language and another release, such as "guide/split-brain".
+/// It stays the same in another language and another release, such as "guide/split-brain". A question of
+/// the lecturer's has only its place, and the document keeps its votes.
 QString idOf(const CourseStop& stop);
 /// Returns the lesson or the entry of the study guide with this id, if this release has one.
 std::optional<CourseStop> builtInStop(const QString& id);
@@ -82,6 +83,7 @@ struct RunAtStop {
     bool isAnswered = false;
     bool isWhatIf = false;  ///< The user has acted, so this is not the prepared run.
     bool awaitsResult = false;
+    bool returnsFromWhatIf = false;  ///< After the result of a what-if, Next leads back to the prepared run.
 };
 
 enum class CourseRequest : std::uint8_t {

@@ -4,6 +4,7 @@
 #include "engine/core/base/find.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/words/text/engine_text.h"
 
 #include <numeric>
 
@@ -33,6 +34,8 @@ void Poll::setClaim(const std::optional<Claim>& claim) {
 void Poll::setOwnQuestion(const std::optional<Asking>& asking) {
     if (std::exchange(m_own, asking) != asking) follow(asked());
 }
+
+QString Poll::words(const std::string& text) const { return m_own ? QString::fromStdString(text) : lessonText(text); }
 
 std::optional<Asking> Poll::asked() const {
     if (m_claim) return m_claim->asking;
@@ -94,8 +97,10 @@ void Poll::setPhones(quint64 round, const std::vector<int>& counts) {
 
 void Poll::voteAgain() {
     if (!question()) return;
+    const bool hadVotes = total() > 0;
     *m_tally = {.round = ++m_rounds, .isOfClaim = isOfClaim()};
-    noteVotes();
+    if (hadVotes) noteVotes();
+    else emit changed();
 }
 
 void Poll::noteVotes() {

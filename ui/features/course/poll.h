@@ -42,6 +42,9 @@ public:
     /// Only a question that its run asks knows the event that has decided it.
     bool hasEvidence() const { return question() && !m_claim && !m_own; }
 
+    /// Returns a text of the current question in the reader's language. The lecturer's words stay as they were typed.
+    QString words(const std::string& text) const;
+
     /// Says which problem the document is, if any.
     void setProblem(std::optional<Problem> problem) { m_problem = std::move(problem); }
     const Problem* problem() const { return m_problem ? &*m_problem : nullptr; }

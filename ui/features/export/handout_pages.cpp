@@ -22,11 +22,27 @@ struct HandoutPart {
     LectureStop builtIn = {};
 };
 
-/// The stops are in the order of the outline. Other chapters come before them if they were made before.
+/// The stops are in the order of the outline. Other chapters follow, unless they were made before a lecture
+/// of nothing but questions.
 std::vector<HandoutPart> partsOf(const Lecture& lecture) {
     std::multimap<std::size_t, HandoutPart> stops;
     std::vector<HandoutPart> parts, later;
+    for (std::size_t index = 0; const LectureStop& stop : lecture.outline) {
+        if (!stop.builtIn.empty()) stops.emplace(index, HandoutPart{.builtIn = stop});
+        ++index;
+    }
     for (const Chapter& chapter : lecture.chapters) {
+        // A lesson that the class has seen takes the place of its summary.
+        const auto isItsSummary = [&chapter](const auto& stop) {
+            const std::optional<CourseStop> known = builtInStop(QString::fromStdString(stop.second.builtIn.builtIn));
+            const auto* lesson = known ? std::get_if<const CourseLesson*>(&*known) : nullptr;
+            return lesson && (*lesson)->title == chapter.branch().script->title;
+        };
+        const bool isLesson = chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson;
+        if (const auto own = isLesson ? std::ranges::find_if(stops, isItsSummary) : stops.end(); own != stops.end()) {
+            own->second = {&chapter};
+            continue;
+        }
         std::vector<QuestionSection> sections = questionSectionsOf(chapter);
         const auto first = std::ranges::find_if(sections, [](const auto& one) { return one.stop.has_value(); });
         if (first == sections.end()) {
@@ -39,10 +55,6 @@ std::vector<HandoutPart> partsOf(const Lecture& lecture) {
                 part = &stops.emplace(*section.stop, HandoutPart{&chapter, {}, false})->second;
             part->sections.push_back(std::move(section));
         }
-    }
-    for (std::size_t index = 0; const LectureStop& stop : lecture.outline) {
-        if (!stop.builtIn.empty()) stops.emplace(index, HandoutPart{.builtIn = stop});
-        ++index;
     }
     for (auto& [index, part] : stops) parts.push_back(std::move(part));
     std::ranges::move(later, std::back_inserter(parts));

@@ -84,6 +84,23 @@ QString startingStateLine(const ClusterView& start) {
     return ExportText::tr("Last zxids at the start: %1.").arg(listText(servers));
 }
 
+/// A what-if has inherited its question, but does not answer it. A repetition does, because it is told in the place of
+/// the prepared run.
+void placeInOutline(QuestionSection& section, const OwnQuestion& question, const Chapter& chapter) {
+    const Progress& progress = chapter.stops.front().still.progress;
+    const LectureOutline& outline = progress.outline;
+    const int run = progress.branch.id, ensemble = ensembleOf(progress.branch, progress.branches).id;
+    const auto isCopied = [&](const LectureStop& one) {
+        return one.ensemble == ensemble && one.question.text == question.text;
+    };
+    auto stop = std::ranges::find_if(outline, [&](const LectureStop& one) { return question.isAskedBy(one, run); });
+    if (stop == outline.end()) stop = std::ranges::find_if(outline, isCopied);
+    if (stop == outline.end()) return;
+    if (stop->run != run && !chapter.original) return section.question.clear();
+    section.stop = static_cast<std::size_t>(stop - outline.begin());
+    section.details = stop->run == run ? question.detailsIn(outline, run) : stop->details;
+}
+
 }  // namespace
 
 bool precedesQuestions(const Stop& stop, const Chapter& chapter) {
@@ -103,8 +120,6 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
     if (chapter.questions.empty()) return {};
     std::vector<QuestionSection> sections;
     const std::vector<std::vector<const Panel*>> owned = panelsByQuestion(chapter);
-    const LectureOutline& outline = chapter.stops.front().still.progress.outline;
-    const int run = chapter.branch().id;
     QStringList lines;
     for (std::size_t i = 0; i < owned.size(); ++i) {
         const OwnQuestion& question = chapter.questions[i];
@@ -119,10 +134,7 @@ std::vector<QuestionSection> questionSectionsOf(const Chapter& chapter) {
             chapter.range.from.step <= question.start.step && question.start.step <= chapter.range.to.step;
         if (answers.empty() && (!question.results.empty() || !isInChapter || question.text.empty())) continue;
         QuestionSection section{QString::fromStdString(question.text)};
-        const auto stop =
-            std::ranges::find_if(outline, [&](const LectureStop& one) { return question.isAskedBy(one, run); });
-        if (stop != outline.end()) section.stop = static_cast<std::size_t>(stop - outline.begin());
-        section.details = question.detailsIn(outline, run);
+        placeInOutline(section, question, chapter);
         if (sections.empty() && chapter.startingState) lines << startingStateLine(*chapter.startingState);
         for (const Panel* panel : owned[i]) {
             if (std::ranges::count(answers, panel) == 0) {
@@ -151,7 +163,7 @@ QString handoutTitleOf(const Lecture& lecture) {
                           : ExportText::tr("%1 questions about ZooKeeper").arg(questions);
 }
 
-// A question needs no heading for its ensemble. A what-if does, because it answers the same question once more.
+// A question needs no heading for its ensemble. A what-if does, because it has no question.
 QString handoutHeadingOf(const Chapter& chapter, const Lecture& lecture) {
     const BranchInfo& branch = chapter.branch();
     const auto isParent = [&branch](const Chapter& other) { return other.branch().id == branch.parent; };

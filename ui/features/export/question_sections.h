@@ -12,7 +12,7 @@ struct QuestionSection {
         QStringList before = {}, otherTopics = {};
     };
 
-    QString question;                  ///< This is empty for what the lecturer did after dismissing the last question.
+    QString question;                  ///< This is empty for a what-if, and after the last question was dismissed.
     std::vector<Answer> answers = {};  ///< A question that was left open has none.
     QStringList after = {};
     StopDetails details = {};

@@ -66,6 +66,10 @@ public:
             m_isKey ? ExportText::tr("Answer key: do not distribute") : ExportText::tr("Questions about ZooKeeper");
         addText(title, FontRole::Strong, Ink::Text, kTitlePixels);
         if (!m_isKey) addText(ExportText::tr("Name:"), FontRole::Body, Ink::Text, kBodyPixels);
+        if (!m_isKey)
+            addText(ExportText::tr(
+                        "Cover what you have not reached yet, because a picture can answer an earlier question."),
+                    FontRole::Body, Ink::TextSoft, kSmallPixels);
         for (const LectureSheet::Item& item : sheet.items) {
             if (item.ofLesson) addLessonItem(item);
             else if (item.start) addOwnItem(item);

@@ -113,7 +113,7 @@ std::vector<std::pair<RunPlace, recording::Entry>> entriesOfOwnQuestions(const T
     for (const OwnQuestion& question : ownQuestionsOf(resultsOf(trace, progress.start.step, run), trace, run)) {
         const StopDetails details = question.detailsIn(progress.outline, run.id);
         if (question.text.empty() || !question.lastAnswer()) continue;
-        recording::Entry asked{Say::Kind::Question, {}, question.text, details.note};
+        recording::Entry asked{Say::Kind::Question, {}, question.text};
         for (const std::string& option : details.options)
             asked.choices.push_back({option, asked.choices.size() == details.right ? "otherwise" : "never"});
         entries.emplace_back(question.start, std::move(asked));

@@ -71,13 +71,23 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
 
 // A right click leaves the wall alone, because the highlight would follow it while the menu is open.
 bool LectureList::eventFilter(QObject* /*watched*/, QEvent* event) {
+    if (event->type() == QEvent::MouseMove) return static_cast<const QMouseEvent&>(*event).buttons() != Qt::NoButton;
+    if (event->type() == QEvent::MouseButtonRelease) drop(static_cast<const QMouseEvent&>(*event));
     if (event->type() != QEvent::MouseButtonPress) return false;
     const auto& press = static_cast<const QMouseEvent&>(*event);
     const int row = m_list->indexAt(press.position().toPoint()).row();
     if (row < 0) return false;
     m_list->setCurrentRow(row);
-    if (press.button() == Qt::LeftButton) m_shell.part<LectureLead>().goTo(static_cast<std::size_t>(row));
+    m_pressed = press.button() == Qt::LeftButton ? row : -1;
     return true;
+}
+
+// A click goes to its stop, and a drag moves that.
+void LectureList::drop(const QMouseEvent& release) {
+    const int from = std::exchange(m_pressed, -1), to = m_list->indexAt(release.position().toPoint()).row();
+    if (from < 0 || to < 0 || from >= m_list->count()) return;
+    if (from == to) m_shell.part<LectureLead>().goTo(static_cast<std::size_t>(to));
+    else move(static_cast<std::size_t>(from), static_cast<std::size_t>(to));
 }
 
 void LectureList::addActions() {
@@ -233,7 +243,8 @@ void LectureList::edit() {
 
 void LectureList::move(std::size_t from, std::size_t to) {
     LectureOutline outline = m_rows;
-    std::swap(outline.at(from), outline.at(to));
+    outline.erase(outline.begin() + static_cast<std::ptrdiff_t>(from));
+    outline.insert(outline.begin() + static_cast<std::ptrdiff_t>(to), m_rows.at(from));
     store(outline);
     // A hint would push the buttons away from under the pointer.
     m_shell.messages.announce(tr("“%1” is now number %2.").arg(shortTitleOf(outline[to]), QString::number(to + 1)));

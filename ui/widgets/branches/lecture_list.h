@@ -27,6 +27,7 @@ private:
     void addActions();
     void follow();
     void showRows();
+    void drop(const QMouseEvent& release);
     /// An edit acts on the highlighted row. While the list is out of sight, it acts on the stop on the screen.
     std::optional<std::size_t> currentRow() const;
     const LectureStop* current() const;
@@ -44,6 +45,7 @@ private:
     FrameButton* m_edit;
     LectureOutline m_rows;
     std::optional<LectureStop> m_reached;
+    int m_pressed = -1;  ///< The left button has gone down on this row.
 };
 
 }  // namespace zab

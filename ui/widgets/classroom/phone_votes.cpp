@@ -19,8 +19,8 @@ PhoneQuestion phoneQuestionOf(const Poll& poll) {
     const Question* question = poll.question();
     if (!question) return shown;
     shown.id = poll.round();
-    shown.text = lessonText(question->text);
-    for (const Question::Choice& choice : question->choices) shown.options << lessonText(choice.text);
+    shown.text = poll.words(question->text);
+    for (const Question::Choice& choice : question->choices) shown.options << poll.words(choice.text);
     shown.open = poll.takesVotes();
     if (poll.isRevealed()) {
         shown.right = static_cast<int>(question->right);

@@ -70,7 +70,10 @@ QStringList PresenterWords::notes() const {
 QString PresenterWords::nextCaption() const {
     QString next = lectureCuesAt(m_shell.progress()).next;
     const auto& lecture = m_shell.part<LectureLead>();
-    const bool staysInStop = !next.isEmpty() && !m_poll.isOfClaim();
+    const Progress& progress = m_shell.progress();
+    const bool isWhatIfOfScript =
+        !progress.branch.tells && lecture.shownStop() && !lecture.shownStop()->builtIn.empty();
+    const bool staysInStop = isWhatIfOfScript || (!next.isEmpty() && !m_poll.isOfClaim());
     if (lecture.shownStop() && !staysInStop)
         return lecture.shownStop(1) ? titleOf(*lecture.shownStop(1)) : tr("None. The lecture ends here.");
     const QAction& nextLesson = m_shell.actions.action("lesson.next");
@@ -82,7 +85,7 @@ QString PresenterWords::answer() const {
     const Question* question = m_poll.question();
     QStringList lines;
     if (question)
-        lines << tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text))
+        lines << tr("%1. %2").arg(question->right + 1).arg(m_poll.words(question->choices[question->right].text))
               << lessonText(question->reveal);
     if (const OwnQuestion* own = m_shell.part<QuestionWalk>().shown())
         lines << answerWordsOf(*own, m_shell.progress().branch, m_shell.progress().myIds);

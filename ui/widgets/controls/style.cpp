@@ -75,6 +75,9 @@ QHeaderView::section { background: {surface}; color: {soft}; border: 0; border-b
 QCheckBox { spacing: 7px; padding: 3px 5px; outline: 0; }
 QCheckBox::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
 QCheckBox::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
+zab--QuestionDialog QPlainTextEdit { background: {raised}; border: 1px solid {line}; border-radius: 8px; }
+QRadioButton::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 8px; background: {raised}; }
+QRadioButton::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
 QListView::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
 QListView::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
 QFrame#card QToolButton { background: {text}; color: {surface}; border: 0; border-radius: 10px; padding: 8px 18px; }

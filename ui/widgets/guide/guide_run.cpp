@@ -140,7 +140,8 @@ std::optional<RunAtStop> GuideRun::runOf(const Course& course) const {
     return RunAtStop{.playsToAnswer = m_entry->grade.has_value(),
                      .isAtQuestion = m_entry->grade && isAtClaim(),
                      .isAnswered = progress.beat >= m_place.answer || progress.broken,
-                     .isWhatIf = !progress.branch.tells};
+                     .isWhatIf = !progress.branch.tells,
+                     .returnsFromWhatIf = m_entry->grade.has_value()};
 }
 
 void GuideRun::judge(Truth guess) {

@@ -6,6 +6,7 @@
 #include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/playback/caption_label.h"
 #include "ui/widgets/playback/detour.h"
+#include "ui/widgets/playback/lecture_lead.h"
 #include "ui/widgets/playback/question_walk.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/scrubber.h"
@@ -72,7 +73,8 @@ QString whatIfHeading(const Shell& shell) {
     const BranchInfo& branch = progress.branch;
     const bool isOwnBranch = branch.leftAt != kNoEvent && !branch.tells && branch.text > 0;
     const bool isOfLesson = progress.start == RunPlace() && !progress.attempt && !progress.comparison;
-    if (!isOwnBranch || !isOfLesson || !shell.mode.layout().isPresenting()) return {};
+    if (!shell.mode.layout().isPresenting()) return {};
+    if (!(isOwnBranch && isOfLesson) && !shell.part<LectureLead>().isAtWhatIf()) return {};
     return CaptionBar::tr("What if: %1").arg(publicBranchName(branch));
 }
 
@@ -161,6 +163,7 @@ QString CaptionBar::withAdvice(const QString& caption) const {
 QString CaptionBar::heading() const {
     QString whatIf = whatIfHeading(m_shell);
     const OwnQuestion* question = m_questions.shown();
+    if (!whatIf.isEmpty() && m_shell.part<LectureLead>().isAtWhatIf()) return whatIf;
     if (!question) return whatIf.isEmpty() ? m_claim.heading : whatIf;
     const QString text = QString::fromStdString(question->text).simplified();
     return whatIf.isEmpty() ? text : tr("What if: %1").arg(text);

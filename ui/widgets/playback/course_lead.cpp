@@ -34,6 +34,7 @@ CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
     connect(&shell.documents, &Documents::startedAnew, this, [this] {
         if (m_kept) m_kept->isOver = true;
     });
+    connect(&shell, &Shell::refreshed, this, &CourseLead::noteCaption);
     // The connection is queued, so that every feature has seen the batch before the key acts on it.
     connect(&shell, &Shell::refreshed, this, &CourseLead::releaseKey, Qt::QueuedConnection);
 }
@@ -121,7 +122,14 @@ void CourseLead::resume() {
     if (!course) return;
     const auto* task = course->stopAs<ProblemStop>();
     const bool isDone = task && task->problem && StudyRecord::isAnswered(task->problem->name);
+    const int caption = course->stopAs<const CourseLesson*>() ? m_captionOfLecture : 1;
     carryOut(isDone ? afterLeavingStop(*course) : CourseMove{*course, CourseRequest::OpenStop});
+    if (caption > 1) m_shell.bench.client.ask(SeekToCaption{caption});
+}
+
+void CourseLead::noteCaption() {
+    const std::optional<RunAtStop> run = m_lecture ? runOf(*m_lecture) : std::nullopt;
+    if (run && !run->isLate && !run->isWhatIf) m_captionOfLecture = m_shell.progress().beat;
 }
 
 void CourseLead::carryOut(CourseMove move) {

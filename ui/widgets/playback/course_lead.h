@@ -82,6 +82,7 @@ private:
     std::optional<Course>& slotOf(const Course& course);
     Course& hold(Course course);
     void carryOut(CourseMove move);
+    void noteCaption();
     void releaseKey();
 
     Shell& m_shell;
@@ -90,6 +91,7 @@ private:
     /// A passing course is a side trip too, so it leaves the others alone. A lecture outlasts any other course.
     std::optional<Course> m_kept, m_lecture, m_passing;
     bool m_isLectureNewer = false;
+    int m_captionOfLecture = 1;  ///< A side trip returns to this caption of a lesson.
 };
 
 }  // namespace zab

@@ -46,7 +46,7 @@ LectureLead::LectureLead(Shell& shell, CourseLead& course, QuestionWalk& questio
 void LectureLead::addHost() {
     const auto opener = [this](void (QuestionWalk::*go)(const BranchInfo&, std::int64_t)) {
         return [this, go](const Course& course) {
-            m_isRevealedByKey = false;
+            m_isRevealedByKey = m_hasSeenAnswer = false;
             if (const BranchInfo* run = runOf(course))
                 (m_questions.*go)(BranchInfo(*run), stopAt(course.place).question.step());
         };
@@ -94,12 +94,15 @@ const LectureStop* LectureLead::shownStop(std::size_t ahead) const {
 
 void LectureLead::follow() {
     if (m_shell.isOpening() || (m_shell.bench.feed.waits() && !m_shell.progress().playing)) return;
+    const std::optional<std::size_t> before = shownIndex();
     const bool hasChanged = m_outline != m_shell.progress().outline;
     if (hasChanged) takeOutline();
-    if (m_questions.isOnItsWay()) return;
-    findPlace();
-    if (hasChanged) m_shell.actions.refresh();
-    if (m_isJustOpened) greetOpenedLecture();
+    if (!m_questions.isOnItsWay()) findPlace();
+    if (shownStop() && shownStop()->run == m_shell.progress().branch.id && m_questions.shown())
+        m_hasSeenAnswer = m_questions.showsAnswer() || !m_questions.shown()->lastAnswer();
+    // The actions and the top bar have been refreshed before this.
+    if (hasChanged || shownIndex() != before) return m_shell.refresh();
+    if (m_isJustOpened && !m_questions.isOnItsWay()) greetOpenedLecture();
 }
 
 // The place stays at its stop, wherever that is moved. A course from a journal has only the number of its place.
@@ -152,7 +155,7 @@ void LectureLead::join(std::size_t place) {
     if (m_course.lecture()->place == place && m_course.shown() == m_course.lecture()) return;
     Course course = *m_course.lecture();
     course.place = place;
-    course.isOver = m_isRevealedByKey = false;
+    course.isOver = m_isRevealedByKey = m_hasSeenAnswer = false;
     m_course.join(std::move(course));
 }
 
@@ -167,6 +170,15 @@ void LectureLead::goTo(std::size_t index) {
 
 // --- Keys ------------------------------------------------------------------------------------------------------------
 
+bool LectureLead::isAtWhatIf() const {
+    const BranchInfo& shown = m_shell.progress().branch;
+    const LectureStop* stop = shownStop();
+    if (!stop || !stop->builtIn.empty() || stop->run == shown.id || shown.deeds.empty()) return false;
+    const OwnQuestion* question = m_questions.standing();
+    const std::int64_t left = shown.deeds.front().step;
+    return question && question->start.step <= left && m_shell.bench.feed.view()->step > left;
+}
+
 std::optional<Asking::Stage> LectureLead::stageOfVote() const {
     const LectureStop* stop = shownStop();
     if (!stop || stop->details.options.empty() || stop->run != m_shell.progress().branch.id) return std::nullopt;
@@ -178,6 +190,7 @@ std::optional<Asking::Stage> LectureLead::stageOfVote() const {
 // A question that has a bookmark and a title is two stops, and the class reads it once.
 void LectureLead::leaveQuestion(bool goesBack) {
     if (!shownIndex()) return;
+    if (!goesBack && isAtWhatIf() && !m_hasSeenAnswer) return goTo(m_indexes.at(m_course.lecture()->place));
     // No result answers this question, so the key shows which option is right.
     if (!goesBack && stageOfVote().value_or(Asking::Stage::Revealed) != Asking::Stage::Revealed) {
         m_isRevealedByKey = true;
@@ -203,11 +216,12 @@ void LectureLead::greetOpenedLecture() {
         return goTo(m_indexes.front());
     }
     if (!owesGreeting) return;
+    QAction& start = m_shell.actions.action("lecture.start");
     m_shell.messages.post({"lecture",
                            tr("This document contains your lecture. Click Next to go through it."),
                            UserMessage::Level::Hint,
                            UserMessage::Until::NextRequest,
-                           {{m_shell.actions.action("lecture.start").text(), [this] { goTo(m_indexes.front()); }},
+                           {{start.text(), [&start] { start.trigger(); }},
                             {tr("Edit your lecture"), [this] { m_shell.show("future"); }}}});
 }
 

@@ -25,6 +25,8 @@ public:
     std::optional<std::size_t> shownIndex() const;
     /// Returns that stop, or the one so many places after it, or nullptr.
     const LectureStop* shownStop(std::size_t ahead = 0) const;
+    /// The run has left the prepared one during the shown question, so its result does not answer that.
+    bool isAtWhatIf() const;
     /// Says how far the vote on the shown question is, if that has options and this is its prepared run.
     std::optional<Asking::Stage> stageOfVote() const;
 
@@ -47,6 +49,7 @@ private:
     QuestionWalk& m_questions;
     LectureOutline m_outline;            ///< The course was made of this.
     std::vector<std::size_t> m_indexes;  ///< For each place in the course, this has the index in the outline.
+    bool m_hasSeenAnswer = false;
     bool m_isRevealedByKey = false, m_isJustOpened = false, m_owesGreeting = false;
 };
 

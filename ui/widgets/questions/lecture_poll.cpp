@@ -22,6 +22,23 @@ std::shared_ptr<const Question> questionToVoteOn(const OwnQuestion& asked, const
 
 LecturePoll::LecturePoll(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell), m_poll(poll) {
     connect(&shell, &Shell::refreshed, this, &LecturePoll::follow);
+    // Each class can vote, even if the last one has seen the answer.
+    connect(&shell.mode, &WindowMode::changed, this, [this, presented = false]() mutable {
+        const bool presents = m_shell.mode.state().isPresenting();
+        if (!std::exchange(presented, presents) && presents) m_asked.clear();
+    });
+}
+
+void LecturePoll::ask(Asking::Stage stage) {
+    const LectureStop stop = *m_shell.part<LectureLead>().shownStop();
+    const std::shared_ptr<const Question> fresh = questionToVoteOn(*m_shell.part<QuestionWalk>().shown(), stop.details);
+    std::shared_ptr<const Question>& kept = m_asked[{stop.run, fresh->askedStep}];
+    const bool hasOtherOptions = kept && kept->choices != fresh->choices;
+    if (!kept || *kept != *fresh) kept = fresh;
+    m_poll.setOwnQuestion(Asking{kept, stage});
+    // The lecturer has seen the answer while preparing or rehearsing, and that must not close the vote.
+    const bool opensAgain = stage == Asking::Stage::Open && m_poll.isRevealed() && m_poll.total() == 0;
+    if (opensAgain || (hasOtherOptions && m_poll.total() > 0)) m_poll.voteAgain();
 }
 
 void LecturePoll::follow() {
@@ -29,21 +46,12 @@ void LecturePoll::follow() {
     const bool isLate = m_shell.bench.feed.waits() && !m_shell.progress().playing;
     if (m_shell.isOpening()) return m_shell.mode.set(&WindowState::hasOwnOptions, false);
     if (isLate || questions.isOnItsWay()) return;
-    const auto& lecture = m_shell.part<LectureLead>();
-    const std::optional<Asking::Stage> stage = lecture.stageOfVote();
-    const bool isOpen = stage == Asking::Stage::Open;
-    // The lecturer has seen the answer while preparing or rehearsing, and that must not close the vote of a class.
-    const bool opensAgain = isOpen && m_poll.isRevealed() && m_poll.total() == 0;
-    if (!stage) {
-        m_question.reset();
-    } else if (!m_question || opensAgain || m_stop != *lecture.shownStop()) {
-        m_stop = *lecture.shownStop();
-        m_question = questionToVoteOn(*questions.shown(), m_stop.details);
-    }
-    m_poll.setOwnQuestion(stage ? std::optional(Asking{m_question, *stage}) : std::nullopt);
+    const std::optional<Asking::Stage> stage = m_shell.part<LectureLead>().stageOfVote();
+    if (stage) ask(*stage);
+    else m_poll.setOwnQuestion({});
     // While the lecturer prepares the answer, the slider has the room of the options.
     const WindowState& state = m_shell.mode.state();
-    const bool isAsked = isOpen || state.hasClass() || state.studies() || m_poll.total() > 0 || questions.isAtStart();
+    const bool isAsked = state.hasClass() || state.studies() || m_poll.total() > 0 || questions.isAtStart();
     m_shell.mode.set(&WindowState::hasOwnOptions, stage && isAsked);
 }
 

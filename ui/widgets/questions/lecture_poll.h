@@ -2,8 +2,8 @@
 // Puts a question of the lecturer's to the vote, if it has options.
 #pragma once
 
+#include "engine/runs/branches/asking.h"
 #include "engine/runs/document/outline.h"
-#include "engine/teaching/questions/question.h"
 
 #include <QObject>
 
@@ -19,11 +19,12 @@ public:
 
 private:
     void follow();
+    void ask(Asking::Stage stage);
 
     Shell& m_shell;
     Poll& m_poll;
-    LectureStop m_stop;
-    std::shared_ptr<const Question> m_question;  ///< The poll counts the votes for as long as this lives.
+    /// The poll keeps a vote for as long as its question lives. These are stored by their run and their step.
+    std::map<std::pair<int, std::int64_t>, std::shared_ptr<const Question>> m_asked;
 };
 
 }  // namespace zab

@@ -106,7 +106,7 @@ void OptionRow::showTile(std::size_t option) {
     OptionTile::Face face;
     if (exists) {
         const Question::Choice& choice = question->choices[option];
-        face.text = lessonText(choice.text);
+        face.text = m_poll.words(choice.text);
         if (m_poll.isRevealed() || m_study.hasEarlyVerdict())
             face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
         if (m_poll.isAlsoAccepted(option)) face.verdict = Mark::None;

@@ -24,8 +24,16 @@ PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         if (std::exchange(m_opened, name) == name) return;  // Only another branch of the same file was opened.
         const CourseLesson* lesson = courseLessonOf(name.toStdString());
-        m_lessonMinutes = lesson ? lesson->minutes : 0;
-        if (!m_lessons.plan()) restartClock();
+        // The stops of a lecture share one clock.
+        const bool isInLecture = m_shell.mode.state().isPresenting() && !m_shell.progress().outline.empty();
+        m_lessonMinutes = lesson && !isInLecture ? lesson->minutes : 0;
+        if (!m_lessons.plan() && !isInLecture) restartClock();
+    });
+    connect(&shell.mode, &WindowMode::changed, this, [this, presented = false]() mutable {
+        const bool presents = m_shell.mode.state().isPresenting();
+        if (std::exchange(presented, presents) || !presents || m_shell.progress().outline.empty()) return;
+        m_lessonMinutes = 0;
+        restartClock();
     });
     connect(&lessons, &LessonMenus::planChanged, this, &PlanMenus::restartClock);
     restartClock();

@@ -91,7 +91,8 @@ void QuestionActions::offerOptions() {
                             [this, i] { choose(i); });
     }
     m_shell.part<TwinStages>().stage().setAnswerTaker([this](const HitTarget& target) {
-        const std::optional<std::size_t> option = m_poll.takesVotes() ? optionAt(target) : std::nullopt;
+        const std::optional<std::size_t> option =
+            m_poll.takesVotes() && m_poll.hasEvidence() ? optionAt(target) : std::nullopt;
         if (option) choose(*option);
         return option.has_value();
     });
@@ -202,7 +203,9 @@ void QuestionActions::showMessage() {
     const WindowState& state = m_shell.mode.state();
     if (state.isHome) m_shell.messages.withdraw("question");
     else m_shell.messages.post(std::move(message));
-    if (m_poll.takesVotes() && !m_study.isAlone() && !state.isPresenting() && !state.isHome) explainVoting();
+    const bool isOfOthers = m_poll.hasEvidence() || m_poll.isOfClaim();
+    if (m_poll.takesVotes() && isOfOthers && !m_study.isAlone() && !state.isPresenting() && !state.isHome)
+        explainVoting();
     else m_shell.messages.withdraw("voting");
 }
 

@@ -129,6 +129,7 @@ bool StudyMode::mayContinue() {
     }
     if (!isAlone() || !m_poll.takesVotes() || m_attempt.first) return true;
     m_attempt.reminded = true;
+    m_shell.messages.withdraw("question");  // The student may have closed the last reminder.
     m_shell.refresh();
     return false;
 }

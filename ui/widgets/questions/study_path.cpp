@@ -29,6 +29,8 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Pract
                       [this] { resume(secondHour()); });
     m_course.setCourseOfLesson([this] { return courseFromEndedLesson(); });
     const auto openLesson = [this](const Course& course) {
+        if (runOfLesson(course).value_or(RunAtStop()).isWhatIf)
+            return m_shell.documents.show(BranchInfo(m_shell.progress().branches.front()));
         if (course.kind == Course::Kind::Lecture) m_lessons.setPlan(nullptr);
         m_lessons.openInPlan(*std::get<const CourseLesson*>(course.stop()));
     };
@@ -54,7 +56,8 @@ std::optional<RunAtStop> StudyPath::runOfLesson(const Course& course) const {
     const bool isWhatIf = progress.branch.id != BranchInfo::kLesson;
     return RunAtStop{.isAtQuestion = progress.beat <= 1 && !progress.playing,
                      .isAnswered = progress.beat == progress.beats && !progress.playing,
-                     .isWhatIf = isWhatIf};
+                     .isWhatIf = isWhatIf,
+                     .returnsFromWhatIf = !progress.branch.tells || progress.beat == progress.beats};
 }
 
 void StudyPath::resume(const Plan& path) {

@@ -44,8 +44,7 @@ QuestionDialog::QuestionDialog(const QString& question, const StopDetails& detai
     column->addLayout(makeOptions(details));
     addField(tr("Note for your presenter view:"), m_note);
     m_note->setTabChangesFocus(true);
-    m_note->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_note->setMinimumHeight(3 * fontMetrics().lineSpacing());
+    m_note->setFixedHeight(4 * parent->fontMetrics().lineSpacing());
     m_problem->setObjectName(QStringLiteral("problem"));
     m_problem->setWordWrap(true);
     column->addWidget(m_problem);

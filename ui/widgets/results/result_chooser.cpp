@@ -249,7 +249,8 @@ void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question,
         restoreText();
         client.post(SetOutline{outline});
     };
-    edit.redo = [&client, stop, storeText = edit.redo] {
+    edit.redo = [&client, outline, stop, storeText = edit.redo] {
+        client.post(SetOutline{outline});  // The other stops keep their runs, even if this is a what-if.
         storeText();
         client.post(DescribeStop{stop});
     };

@@ -20,7 +20,8 @@ class TestCourse : public QObject {
                 .isAtQuestion = words.contains("asked"),
                 .isAnswered = words.contains("answered"),
                 .isWhatIf = words.contains("what-if"),
-                .awaitsResult = words.contains("unfinished")};
+                .awaitsResult = words.contains("unfinished"),
+                .returnsFromWhatIf = !words.contains("problem")};
     }
     static Course threeStopsAt(int place) {
         Course course = courseOfNote({});
@@ -73,8 +74,10 @@ private slots:
         row("problem answered", 2, Step, End, 2);
         row("problem what-if", 1, Next, OrdinaryStep, 1);
         row("problem", 1, Back, OrdinaryStep, 1);
+        row("lesson what-if", 1, Next, OpenStop, 1);
         row("lesson asked", 1, Back, OpenAtAnswer, 0);
         row("lesson what-if asked", 1, Back, OrdinaryStep, 1);
+        row("problem late", 1, Back, Nothing, 1);
         row("problem answered late", 1, Next, Nothing, 1);
     }
     void aKeyDoesWhatTheTableSays() {

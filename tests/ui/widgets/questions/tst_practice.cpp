@@ -351,9 +351,10 @@ private slots:
         dropWindow();
         QFile saved(folder.filePath("saved")), journal(folder.filePath("left.lab"));
         QVERIFY(saved.open(QIODevice::ReadOnly) && journal.open(QIODevice::WriteOnly));
-        journal.write("# \n" + saved.readAll()
-                                   .replace("view \"", "view \"courses " + courses + ' ')
-                                   .replace("future 1\n", "future 1\n  bookmark 0s after 0\n"));
+        journal.write("# \n" + saved.readAll());
+        journal.close();
+        journal.setFileName(folder.filePath("left.view"));
+        QVERIFY(journal.open(QIODevice::WriteOnly) && journal.write("auto courses " + courses) > 0);
         journal.close();
         makeWindow();
         trigger("home");

@@ -143,6 +143,34 @@ private slots:
         pressUntil(Qt::Key_PageDown, 1);
     }
 
+    void aLessonGoesOnAfterAWhatIfAndASideTrip() {
+        prepare();
+        chooseRow(1);
+        present();
+        press(Qt::Key_PageDown);
+        const int caption = progress().beat;
+        crash(1);
+        for (int presses = 0; presses < 5 && !progress().branch.tells; ++presses) press(Qt::Key_PageDown);
+        QVERIFY(progress().branch.tells && progress().beat == caption && caption > 1);
+        trigger("lesson.12");
+        press(Qt::Key_Home, Qt::ShiftModifier);
+        QVERIFY(place() == 1 && progress().beat == caption);
+    }
+
+    void aStopIsDraggedToItsPlaceAndKeepsItsWordsInChinese() {
+        prepare();
+        auto* list = part<LectureList>().findChild<QListWidget*>();
+        QTest::mousePress(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(2)).center());
+        QTest::mouseRelease(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
+        rest();
+        QCOMPARE(order().mid(0, 2), QStringList({kFirst, kSecond}));
+        m_look.setLanguage("zh_CN");
+        rest();
+        const QString option = poll().words(poll().question()->choices.back().text);
+        m_look.setLanguage("en");
+        QCOMPARE(option, "Nobody");
+    }
+
     void oneKeyLeadsBackFromASideTrip() {
         prepare();
         chooseRow(2);
@@ -224,6 +252,8 @@ private slots:
 
     void theWorksheetAsksAndTheKeyAndTheHandoutAnswer() {
         prepare();
+        crash(1);  // This what-if must not print the question once more, above its own result.
+        chooseRow(0);
         QSignalSpy saved(&part<WorksheetAction>(), &WorksheetAction::saved);
         part<WorksheetAction>().writeTo(m_files.filePath("sheet.html"));
         QVERIFY(saved.wait(kHangMs));
@@ -242,7 +272,7 @@ private slots:
             const QList<qsizetype> places{pages.indexOf(kSecond), pages.indexOf("Lesson 4"), pages.indexOf(kFirst),
                                           pages.indexOf(claim().left(20))};
             QVERIFY2(places.front() > 0 && std::ranges::is_sorted(places), qPrintable(QDebug::toString(places)));
-            QVERIFY(!pages.contains(kNote));
+            QVERIFY(!pages.contains(kNote) && pages.count(kFirst) == 1);
             QCOMPARE(pages.contains("☒ S4"), answers);
             QCOMPARE(pages.contains("S3 took over"), answers);
         }

@@ -264,6 +264,11 @@ private slots:
         press(Qt::Key_PageUp);
         QCOMPARE(view().step, start);
         crash(1);
+        QVERIFY2(heading().startsWith("What if") && !heading().contains("Who takes over?"), qPrintable(heading()));
+        press(Qt::Key_PageDown);
+        QVERIFY(onWall() == Screen({"Who takes over?", {}}) && view().leader == ServerId{5});
+        press(Qt::Key_PageDown);
+        crash(1);
         press(Qt::Key_PageDown);
         QVERIFY(onWall() == Screen({"And after that?", {}}) && view().leader == ServerId{4});
     }
