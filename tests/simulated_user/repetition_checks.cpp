@@ -8,6 +8,7 @@
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/stage/stage_view.h"
 
@@ -131,7 +132,9 @@ QStringList RepetitionChecks::screen() const {
 }
 
 void RepetitionChecks::noteGesture(const Gesture& gesture) {
-    const bool isPlain = std::exchange(m_hasRested, false) && &m_computer.front() == &m_computer.window();
+    // The way back from a side trip is meant to depend on what came before.
+    const bool leadsBack = gesture.target == "Shift+Home" || gesture.target == "course.resume";
+    const bool isPlain = std::exchange(m_hasRested, false) && &m_computer.front() == &m_computer.window() && !leadsBack;
     if (!isPlain) {
         m_story = QString::number(++m_unknowns);
         m_visit.clear();
@@ -140,6 +143,9 @@ void RepetitionChecks::noteGesture(const Gesture& gesture) {
         const Progress& progress = m_computer.progress();
         const Work work = Work::of(progress.branches, progress.outline);
         m_story = work.savedText() + work.tree.join(' ');
+        const auto& lead = m_computer.shell().part<CourseLead>();
+        for (const Course* course : {lead.kept(), lead.lecture()})
+            if (course && !course->isOver) m_story += placeText(*course);
         m_visit = m_story + lastingChoices(m_computer).join(' ');
     }
     if (!m_visit.isEmpty()) m_visit += gesture.verb + gesture.target;

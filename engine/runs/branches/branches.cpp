@@ -301,6 +301,7 @@ bool Branches::seekTrial() {
 void Branches::fork() {
     const int parent = m_shownId;
     setShown(addCopy(parent).id);
+    m_all.at(m_shownId).isOfThisClass = true;
     // Reopened or not, the actions that lay ahead do not come again.
     const Branch& from = m_all.at(parent);
     const bool isUsersRun =

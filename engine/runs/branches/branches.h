@@ -164,7 +164,7 @@ private:
         Slices<std::vector<Question>> answering{};         ///< the search for them, while it is interrupted
         bool isSequel = false, isReplaced = false;         ///< one that is replaced goes when another one is shown
         bool isSaved = false;
-        bool isOfThisClass = false;  ///< The lecturer has acted in it in front of the class.
+        bool isOfThisClass = false;  ///< It was begun or continued in front of the class.
         std::string source{};        ///< what its script was read from, if its run is nothing but that script's
         /// Its run as it was written last, and how far that had come.
         std::string written{};

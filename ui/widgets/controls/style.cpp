@@ -75,7 +75,7 @@ QHeaderView::section { background: {surface}; color: {soft}; border: 0; border-b
 QCheckBox { spacing: 7px; padding: 3px 5px; outline: 0; }
 QCheckBox::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
 QCheckBox::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
-zab--QuestionDialog QPlainTextEdit { background: {raised}; border: 1px solid {line}; border-radius: 8px; }
+zab--QuestionDialog QPlainTextEdit { background: {raised}; border: 1px solid {border}; border-radius: 7px; }
 QRadioButton::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 8px; background: {raised}; }
 QRadioButton::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
 QListView::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }

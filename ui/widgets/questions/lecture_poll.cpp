@@ -45,7 +45,9 @@ void LecturePoll::follow() {
     const auto& questions = m_shell.part<QuestionWalk>();
     const bool isLate = m_shell.bench.feed.waits() && !m_shell.progress().playing;
     if (m_shell.isOpening()) return m_shell.mode.set(&WindowState::hasOwnOptions, false);
-    if (isLate || questions.isOnItsWay()) return;
+    // The options wait for the engine's answer, unless an action has already led to another run.
+    const bool isSameRun = std::exchange(m_run, m_shell.progress().branch.id) == m_shell.progress().branch.id;
+    if (isSameRun && (isLate || questions.isOnItsWay())) return;
     const std::optional<Asking::Stage> stage = m_shell.part<LectureLead>().stageOfVote();
     if (stage) ask(*stage);
     else m_poll.setOwnQuestion({});

@@ -23,6 +23,7 @@ private:
 
     Shell& m_shell;
     Poll& m_poll;
+    int m_run = BranchInfo::kNone;
     /// The poll keeps a vote for as long as its question lives. These are stored by their run and their step.
     std::map<std::pair<int, std::int64_t>, std::shared_ptr<const Question>> m_asked;
 };
