@@ -124,7 +124,8 @@ void ScreenChecks::checkFirstFrameOfRun(const Left& left) {
         reportFault("A selection has outlasted its run");
     if (!maySelect && stage.selection() && shell.bench.lens.selection() == Selection())
         reportFault("A selection in the picture has outlasted its run");
-    if (stage.options().ahead || (!stage.options().evidence.empty() && !shell.part<Poll>().isRevealed()))
+    if ((stage.options().ahead && !m_maySelect) ||
+        (!stage.options().evidence.empty() && !shell.part<Poll>().isRevealed()))
         reportFault("The picture's options have outlasted their run");
     if (m_runBefore == m_computer.window().client().run()) return;
     for (const UserMessage& message : shell.messages.all())

@@ -52,6 +52,16 @@ LectureList::LectureList(Shell& shell) : m_shell(shell), m_list(new QListWidget)
     row->setContentsMargins({});
     row->addWidget(m_list, 1);
     row->addLayout(buttons);
+    for (FrameButton* button : findChildren<FrameButton*>()) {
+        button->setProperty("plain", true);
+        button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    }
+    // A phone has room only for the menu, below the list.
+    connect(&shell.mode, &WindowMode::changed, this, [this, row] {
+        const bool isSmall = m_shell.mode.layout().isSmall;
+        row->setDirection(isSmall ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+        for (FrameButton* button : findChildren<FrameButton*>()) button->setVisible(!isSmall || button == m_edit);
+    });
 
     m_list->viewport()->installEventFilter(this);
     connect(m_list, &QListWidget::activated, this, [&shell](const QModelIndex& index) {

@@ -11,7 +11,7 @@ namespace zab {
 
 LectureLead::LectureLead(Shell& shell, CourseLead& course, QuestionWalk& questions)
     : QObject(&shell), m_shell(shell), m_course(course), m_questions(questions) {
-    shell.actions.addMenu({"lecture", QT_TRANSLATE_NOOP("Shell", "Your lecture"), {"tools", 13}});
+    shell.actions.addMenu({"lecture", QT_TRANSLATE_NOOP("Shell", "Your lecture"), {"tools", 12}});
     shell.actions.add({.id = "lecture.start",
                        .label = QT_TRANSLATE_NOOP("Shell", "Go to the start of your lecture"),
                        .keys = "Ctrl+Home",

@@ -49,6 +49,7 @@ QuestionDialog::QuestionDialog(const QString& question, const StopDetails& detai
     m_problem->setWordWrap(true);
     column->addWidget(m_problem);
     m_problem->hide();
+    column->addStretch();
 
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     column->addWidget(buttons);

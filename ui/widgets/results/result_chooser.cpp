@@ -44,7 +44,7 @@ void openOverWindow(QDialog& dialog, const Shell& shell) {
 
 ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto isInExperiment = [this, &shell] { return result() || (!shell.mode.layout().home && shell.isSandbox()); };
-    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"tools", 12}});
+    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"lecture", 21}});
     shell.actions.add({.id = "result.topic",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next topic"),
                        .keys = "Shift+T",

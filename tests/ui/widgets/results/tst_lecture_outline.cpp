@@ -184,6 +184,9 @@ private slots:
         trigger("lesson.12");
         press(Qt::Key_Home, Qt::ControlModifier);
         QCOMPARE(heading(), kSecond);
+        shell().hide("future");
+        trigger("lecture.show");
+        QVERIFY(part<LectureList>().isVisible());
     }
 
     void aRecoveryReturnsToTheSameStopWithItsVotes_data() {
