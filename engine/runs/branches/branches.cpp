@@ -53,6 +53,7 @@ BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
 }
 
 void Branches::setShown(int id) {
+    playPutOff(id);
     m_shownId = id;
     m_shown = &run(id);
     applyBookmarks(id);
@@ -154,6 +155,7 @@ void Branches::keep(int id, std::string name, std::string note) {
 void Branches::prune(int id) {
     if (!m_all.contains(id) || id == kLesson || id == m_shownId) return;
     if (id == m_besideId) compare(kNone);
+    playPutOff(id);  // Its branches must know how they have left it.
     const BranchInfo gone = std::move(m_all.extract(id).mapped().info);
     for (auto& each : m_all) {
         BranchInfo& info = each.second.info;
@@ -341,11 +343,11 @@ std::vector<BranchInfo> Branches::infos() const {
     all.reserve(m_all.size());
     for (const auto& [id, branch] : m_all) {
         BranchInfo& info = all.emplace_back(branch.info);
-        info.end = branch.run->player.frontierTime();
+        info.end = branch.unplayed ? branch.unplayed->played.time : branch.run->player.frontierTime();
         // The texts of a file with branches speak of its first two: beside any other they would be wrong.
         const bool isOutOfPlace =
             id == kLesson && m_both && !info.script->others.empty() && std::max(m_shownId, m_besideId) != partner();
-        info.tells = branch.run->player.tells() && !isOutOfPlace;
+        info.tells = !branch.unplayed && branch.run->player.tells() && !isOutOfPlace;
         if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
     }
     return all;
@@ -400,6 +402,7 @@ void Branches::compare(int id) {
         return endComparison();
     }
     if (!m_all.contains(id) || id == m_shownId) return;
+    playPutOff(id);
     if (isOfFile(m_all.at(std::max(id, m_shownId)).info)) m_lessonAsLeft.reset();  // this pair is the lesson
     else if (!m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
     m_besideId = id;

@@ -12,6 +12,7 @@
 
 #include <map>
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace zab {
@@ -20,6 +21,7 @@ class Branches {
 public:
     static constexpr std::size_t kMost = 100;          ///< without the user's work; the oldest goes
     static constexpr std::int64_t kShortRun = 50'000;  ///< steps: about 200,000 events, 20 MB
+    static constexpr std::size_t kPlayedAtOnce = 50;
 
     bool empty() const { return m_all.empty(); }
     /// Not while it is empty().
@@ -109,8 +111,11 @@ public:
     void load(const Document& document);
     /// The long part of playSaved(), which does it too. After giving up, another call continues.
     void playToEnds(const Document& document, const std::function<bool()>& givesUp);
-    /// What is to be said of it: lines that fail, and branches that go another way now.
-    std::vector<Notice> playSaved(const Document& document, const std::function<bool()>& givesUp);
+    /// Beyond the first kPlayedAtOnce branches, an ensemble without captions is played only when it is needed.
+    void playSaved(const Document& document, const std::function<bool()>& givesUp);
+    /// What is to be said of the saved runs that were played since the last call: lines that fail, and branches that go
+    /// another way now.
+    std::vector<Notice> takeNotices() { return std::exchange(m_notices, {}); }
     /// O(commands of the runs that have changed since the last call).
     Document document();
     /// No branch that there is now goes by itself.
@@ -169,6 +174,7 @@ private:
         /// Its run as it was written last, and how far that had come.
         std::string written{};
         std::tuple<std::size_t, RunPlace, bool> writtenAt{};
+        std::shared_ptr<const SavedFuture> unplayed{};  ///< While this is set, `run` is still at its beginning.
         RunPlace start{};
         TakenActions actions = std::make_shared<const std::vector<TakenAction>>();
         bool hasActionsInScript =
@@ -205,6 +211,11 @@ private:
     void keepAsEarlier(Branch lesson);
     /// The lesson is about to be replaced by `next`; gives the marks that go over to that.
     std::vector<Bookmark> retireLesson(const Script& next);
+    void putOffExamples(const Document& document);
+    /// Plays the ensemble of that branch, if it was put off.
+    void playPutOff(int id);
+    /// Returns false if it was given up.
+    bool playAsSaved(int id, const SavedFuture& future, const std::function<bool()>& givesUp);
     static const std::string& linesOf(Branch& branch);
     void beginReplayOf(const ToldRun& told);
     /// False if it was given up.
@@ -247,6 +258,7 @@ private:
     int m_nextId = BranchInfo::kLesson + 1;
     std::optional<std::pair<int, RunPlace>> m_begun;  ///< the branch and place of an action without a command so far
     std::vector<Undone> m_undone;
+    std::vector<Notice> m_notices;
     std::vector<int> m_loaded;  ///< the ids of the branches of the document that was loaded last
 };
 

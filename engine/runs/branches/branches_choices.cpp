@@ -78,6 +78,7 @@ struct RepeatedActions {
 
 void Branches::setChoice(int id, const ResultChoice& choice) {
     if (!m_all.contains(id)) return;
+    playPutOff(id);
     BranchInfo& info = m_all.at(id).info;
     if (choice.isEdited() && id != BranchInfo::kLesson) info.kept = true;
     const Trace& trace = run(id).lab.trace();

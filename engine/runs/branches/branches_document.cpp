@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace zab {
 namespace {
@@ -42,7 +43,7 @@ void rewordQuestion(std::vector<Bookmark>& marks, const std::string& oldQuestion
 bool playToEnd(PlayedRun& run, const SavedFuture& future, const std::function<bool()>& givesUp) {
     // To its last command by its lines, not by `played`: in a later release it may need other steps.
     while (future.unscripted && !run.player.atEnd() && !run.lab.isFull()) {
-        if (givesUp()) return false;
+        if (givesUp && givesUp()) return false;
         run.player.next();
     }
     return placeOf(run) >= future.played || goTo(run, future.played, givesUp);
@@ -112,46 +113,70 @@ void Branches::load(const Document& document) {
     for (LectureStop& stop : m_outline)
         for (int* id : {&stop.ensemble, &stop.run})
             if (*id != BranchInfo::kNone) *id = m_loaded.at(static_cast<std::size_t>(*id));
+    putOffExamples(document);
     setShown(m_loaded.at(static_cast<std::size_t>(document.shown)));
+}
+
+// A lecturer shows one example at a time, so those of a long lecture need not all be played before the first.
+void Branches::putOffExamples(const Document& document) {
+    std::set<int> needed;
+    for (std::size_t i = 0; i < m_loaded.size(); ++i) {
+        const SavedFuture& future = document.futures[i];
+        const bool isSeen = std::cmp_equal(i, document.shown) || std::cmp_equal(i, document.beside);
+        const bool tells = !future.unscripted && run(m_loaded[i]).player.tells();
+        if (i < kPlayedAtOnce || isSeen || tells || future.played.step > kShortRun) needed.insert(rootOf(m_loaded[i]));
+    }
+    for (std::size_t i = 0; i < m_loaded.size(); ++i)
+        if (!needed.contains(rootOf(m_loaded[i])))
+            m_all.at(m_loaded[i]).unplayed = std::make_shared<const SavedFuture>(document.futures[i]);
+}
+
+void Branches::playPutOff(int id) {
+    if (!m_all.at(id).unplayed) return;
+    for (const int root = rootOf(id); auto& [member, branch] : m_all)
+        if (branch.unplayed && rootOf(member) == root)
+            playAsSaved(member, *std::exchange(branch.unplayed, nullptr), {});
 }
 
 void Branches::playToEnds(const Document& document, const std::function<bool()>& givesUp) {
     for (std::size_t i = 0; i < m_loaded.size(); ++i)
-        if (!playToEnd(run(m_loaded[i]), document.futures[i], givesUp)) return;
+        if (!m_all.at(m_loaded[i]).unplayed && !playToEnd(run(m_loaded[i]), document.futures[i], givesUp)) return;
 }
 
-std::vector<Notice> Branches::playSaved(const Document& document, const std::function<bool()>& givesUp) {
-    std::vector<Notice> said;
-    for (std::size_t i = 0; i < m_loaded.size(); ++i) {
-        const SavedFuture& future = document.futures[i];
-        PlayedRun& its = run(m_loaded[i]);
-        if (!playToEnd(its, future, givesUp)) return said;
-        if (!its.player.problem().empty()) said.push_back({Notice::Kind::Stopped, its.player.problem()});
-        std::vector<Bookmark>& marks = m_all.at(m_loaded[i]).info.bookmarks;
-        std::vector<Bookmark> found = marksFoundAgain(its, marks, givesUp);
-        const auto stepOf = [](const Bookmark& mark) { return mark.at.step; };
-        const bool differs = (!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
-                             !std::ranges::equal(found, marks, {}, stepOf, stepOf);
-        if (differs) {
-            marks = std::move(found);
-            applyBookmarks(m_loaded[i]);
-        }
-        if (!findChoicesAgain(m_loaded[i]) || differs)
-            said.push_back({Notice::Kind::OtherWay, say::futureDiffers(static_cast<int>(i) + 1)});
-        if (future.unscripted && m_loaded[i] != BranchInfo::kLesson) its.player.leave();
-        if (!its.player.tells() && (!future.info.deeds.empty() || future.start != RunPlace())) passClosingLine(its);
-        loadActions(m_all.at(m_loaded[i]), future);
-        noteRepetition(m_all.at(m_loaded[i]), !future.resumes);
-        if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp))
-            m_lessonAsLeft = std::make_unique<PlayedRun>(its);
-        if (!goTo(its, future.cursor, givesUp)) return said;
+bool Branches::playAsSaved(int id, const SavedFuture& future, const std::function<bool()>& givesUp) {
+    PlayedRun& its = run(id);
+    if (!playToEnd(its, future, givesUp)) return false;
+    if (!its.player.problem().empty()) m_notices.push_back({Notice::Kind::Stopped, its.player.problem()});
+    std::vector<Bookmark>& marks = m_all.at(id).info.bookmarks;
+    std::vector<Bookmark> found = marksFoundAgain(its, marks, givesUp);
+    const auto stepOf = [](const Bookmark& mark) { return mark.at.step; };
+    const bool differs = (!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
+                         !std::ranges::equal(found, marks, {}, stepOf, stepOf);
+    if (differs) {
+        marks = std::move(found);
+        applyBookmarks(id);
     }
-    if (m_loaded.empty() || document.beside == BranchInfo::kNone) return said;
+    if (!findChoicesAgain(id) || differs)
+        m_notices.push_back({Notice::Kind::OtherWay, say::futureDiffers(future.info.id + 1)});
+    if (future.unscripted && id != BranchInfo::kLesson) its.player.leave();
+    if (!its.player.tells() && (!future.info.deeds.empty() || future.start != RunPlace())) passClosingLine(its);
+    loadActions(m_all.at(id), future);
+    noteRepetition(m_all.at(id), !future.resumes);
+    return goTo(its, future.cursor, givesUp);
+}
+
+void Branches::playSaved(const Document& document, const std::function<bool()>& givesUp) {
+    for (std::size_t i = 0; i < m_loaded.size(); ++i)
+        if (!m_all.at(m_loaded[i]).unplayed && !playAsSaved(m_loaded[i], document.futures[i], givesUp)) return;
+    if (m_loaded.empty() || document.beside == BranchInfo::kNone) return;
+    if (const std::optional<RunPlace>& resumes = document.futures.front().resumes) {
+        auto asLeft = std::make_unique<PlayedRun>(run(BranchInfo::kLesson));
+        if (goTo(*asLeft, *resumes, givesUp)) m_lessonAsLeft = std::move(asLeft);
+    }
     const auto beside = static_cast<std::size_t>(document.beside);
     compare(m_loaded.at(beside));
-    goTo(run(m_loaded.at(beside)), document.futures.at(beside).cursor,
-         givesUp);  // within one instant it may have been ahead
-    return said;
+    // Within one instant, it may have been ahead.
+    goTo(run(m_loaded.at(beside)), document.futures.at(beside).cursor, givesUp);
 }
 
 const std::string& Branches::linesOf(Branch& branch) {
@@ -179,6 +204,10 @@ Document Branches::document() {
             isOfFile(info) && info.parent == BranchInfo::kLesson && same != ofFile.end() && !lesson.source.empty();
         const int id = places[info.id] = static_cast<int>(document.futures.size());
         info.id = id, info.parent = places.at(info.parent);
+        if (branch.unplayed) {
+            document.futures.emplace_back(*branch.unplayed).info = std::move(info);
+            continue;
+        }
         document.futures.push_back({std::move(info),
                                     isInFile ? std::string() : linesOf(branch),
                                     isInFile ? static_cast<int>(same - ofFile.begin()) + 2 : 0,

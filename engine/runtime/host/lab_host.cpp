@@ -124,6 +124,7 @@ bool LabHost::handle(const EngineRequest& request, std::uint64_t number, QDeadli
     };
     try {
         if ((!m_isResumed || resume(request)) && admits(request)) std::visit(carryOut, request);
+        for (Notice& said : m_branches.takeNotices()) notice(said.kind, std::move(said.text));
         if (!m_isSuspended) m_branches.giveUpMove();
         if (!m_isSuspended && !m_playback.hasFailed()) m_playback.keepOutOfHistory();
     } catch (const std::exception& e) {

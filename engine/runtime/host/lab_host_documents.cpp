@@ -18,7 +18,7 @@ void LabHost::carryOutRequest(const OpenDocument& r) {
     m_branches.playToEnds(r.document, givesUp);
     if (m_isSuspended) return;
     m_endOfTurn = QDeadlineTimer::Forever;  // The remaining work only revisits steps that were already played.
-    for (Notice& said : m_branches.playSaved(r.document, givesUp)) notice(said.kind, std::move(said.text));
+    m_branches.playSaved(r.document, givesUp);
     attach();
 }
 

@@ -223,7 +223,8 @@ private:
         QVERIFY(!document.damage);
         m_branches = std::make_unique<Branches>();
         m_branches->load(document);
-        QVERIFY2(m_branches->playSaved(document, [] { return false; }).empty(), qPrintable(text));
+        m_branches->playSaved(document, {});
+        QVERIFY2(m_branches->takeNotices().empty(), qPrintable(text));
     }
     QString state() const {
         const Lab& lab = m_branches->shown().lab;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The outline of a document: its migration, its place among what-ifs, and damaged lines.
-#include "engine/runs/document/document.h"
+#include "engine/runs/branches/branches.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -59,6 +59,31 @@ end
 )")
                                    .arg(kFirst);
         QCOMPARE(stopsOf(read(sample().replace("\nend\n", whatIf))), stored() << "Two? 2 0" << "Three? 2 0");
+    }
+
+    void theLateExamplesOfALongLectureArePlayedWhenTheyAreShown() {
+        QString text = sample().remove(QRegularExpression("\n(stop|  option|  note) .*")).remove("\nend\n");
+        const QString example = text.mid(text.indexOf("\nfuture 2"));
+        constexpr int kLast = Branches::kPlayedAtOnce + 3;
+        for (int number = 3; number <= kLast; ++number)
+            text += QString(example).replace("future 2", QStringLiteral("future %1").arg(number));
+        text.replace(text.lastIndexOf("played 0.942077s after 200"), 26, "played 0.942077s after 201");
+        const Document document = read(text + "\nend\n");
+        Branches branches;
+        branches.load(document);
+        branches.playSaved(document, {});
+        const int early = branches.infos().at(1).id, late = branches.infos().at(kLast - 2).id;
+        QVERIFY(branches.takeNotices().empty() && branches.run(late).lab.step() < branches.run(early).lab.step());
+        const std::string saved = formatDocument(branches.document());
+        QCOMPARE(stopsOf(read(QString::fromStdString(saved))), stopsOf(document));
+
+        branches.show(late, false);
+        QCOMPARE(branches.shown().lab.trace().digest(), branches.run(early).lab.trace().digest());
+        QCOMPARE(branches.actions()->size(), 2U);
+        branches.show(early, false);
+        QVERIFY(formatDocument(branches.document()) == saved && branches.takeNotices().empty());
+        branches.show(branches.infos().back().id, false);
+        QVERIFY(!branches.takeNotices().empty());  // It ends at another step than the file says.
     }
 
     void aDamagedStopIsReportedAndLeavesTheOthersAlone_data() {

@@ -84,7 +84,8 @@ private slots:
             QVERIFY(mine.execute(parseCommand(line, mine.shown().lab.scenario()).value_or(Partition{})).empty());
         const auto document = std::get<Document>(parseDocument(formatDocument(mine.document()), "saved.lab"));
         reopened.load(document);
-        QVERIFY(reopened.playSaved(document, never).empty());
+        reopened.playSaved(document, never);
+        QVERIFY(reopened.takeNotices().empty());
         shared.open(after(""));
         const auto moment = std::get<SharedMoment>(unpacked(packed(mine.moment({})), {}));
         Branches::Replay replay;

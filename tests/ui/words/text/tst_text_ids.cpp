@@ -114,7 +114,8 @@ private slots:
         QCOMPARE(QString::fromStdString(current).remove(textPattern()), QString(old).remove(textPattern()));
         Branches branches;
         branches.load(document);
-        QVERIFY(branches.playSaved(document, neverGivesUp).empty());
+        branches.playSaved(document, neverGivesUp);
+        QVERIFY(branches.takeNotices().empty());
     }
 
     void aSavedScriptIsStillTheShippedOne() {
