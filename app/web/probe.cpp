@@ -5,8 +5,10 @@
 #include "engine/core/platform/browser.h"
 #include "engine/script/player/played_run.h"
 #include "ui/bridge/share_code.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -63,7 +65,13 @@ QJsonObject stateOf(const Shell& shell) {
         if (server.life == ServerLife::Up && server.state == ServerState::Leading) leaders << server.id.value;
     QJsonArray messages;
     for (const UserMessage& message : shell.messages.all()) messages << message.text;
-    return {{"isHome", shell.mode.state().isHome},
+    const Course* course = shell.part<CourseLead>().shown();
+    QJsonArray votes;
+    if (const Poll& poll = shell.part<Poll>(); poll.question())
+        for (const int count : poll.allVotes().counts) votes << count;
+    return {{"stop", course ? placeText(*course) + u' ' + idOf(course->stop()) : QString()},
+            {"votes", votes},
+            {"isHome", shell.mode.state().isHome},
             {"presents", shell.mode.state().presents},
             {"waits", shell.bench.feed.waits()},
             {"plays", shell.progress().playing},

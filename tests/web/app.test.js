@@ -4,18 +4,12 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import zlib from "node:zlib";
-import { inBrowsers, native, until } from "./site.js";
+import { drop, inBrowsers, native, until } from "./site.js";
 
 const isLargeDownload = ({ name }) => /chinese\.ttc|images\//.test(name);
 const leaderLog = ["LOOKING", "LEADING"].map((state, second) =>
     `2026-03-02 10:00:0${second},100 [myid:3] - INFO  [QuorumPeer[myid=3]:QuorumPeer@1383] - ${state}\n`).join("");
 const longRun = "servers 5\nstart all\ntraffic on\nrun 36000s\n";
-
-const drop = (tab, name, content) => tab.page.evaluate((fileName, base64) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))], fileName));
-    dispatchEvent(new DragEvent("drop", { dataTransfer }));
-}, name, Buffer.from(content).toString("base64"));
 
 inBrowsers((test) => {
     test("the lecturer chooses a topic, and writes an answer", async (visit) => {

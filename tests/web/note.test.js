@@ -4,11 +4,7 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { inBrowsers } from "./site.js";
 
-async function teachWatchers(visit) {
-    const tab = await visit.open("#guide=note&section=8");
-    await tab.app("trigger", "study"); // A link turns on Study alone.
-    return tab;
-}
+const teachWatchers = (visit) => visit.open("#guide=note&section=8");
 
 /** Presses the clicker until another claim or the corrections appear, and returns the state then. */
 async function goToNextClaim(tab) {

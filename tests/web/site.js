@@ -29,6 +29,13 @@ export async function until(look, what = String(look)) {
     assert.fail(`waited too long for ${what}`);
 }
 
+/** Drops a file onto the page. */
+export const drop = (tab, name, content) => tab.page.evaluate((fileName, base64) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))], fileName));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+}, name, Buffer.from(content).toString("base64"));
+
 class Server {
     served = []; // { name, bytes }
     pages = new Map(); // other pages, by path
