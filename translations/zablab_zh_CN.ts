@@ -35644,6 +35644,22 @@ Screenshots: %1, saved in %2</source>
         <source>container</source>
         <translation>容器</translation>
     </message>
+    <message>
+        <source>ephemeral sequential</source>
+        <translation>临时顺序节点</translation>
+    </message>
+    <message>
+        <source>persistent sequential</source>
+        <translation>持久顺序节点</translation>
+    </message>
+    <message>
+        <source>persistent</source>
+        <translation>持久节点</translation>
+    </message>
+    <message>
+        <source>Reads and writes</source>
+        <translation>读写</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

@@ -73,6 +73,15 @@ class TestTreeView : public ViewFixture {
     const std::string m_watched = "C1 create /a \"1\"\nrun until quiet\nC2 get /a watch\nrun until quiet\n";
 
 private slots:
+    void besideAContainerEachZnodeNamesItsType() {
+        const std::string usual = "C1 create /a\nC1 create /b- sequential\nC2 lock /l\nrun until quiet\n";
+        QVERIFY(!textOf(treeOf(after(usual))).contains("persistent"));
+        const QString all = textOf(
+            treeOf(after(usual + "C1 create /c container\nC1 create /e- ephemeral sequential\nrun until quiet\n")));
+        for (const char* type : {"a persistent", "persistent sequential", "ephemeral sequential", "c container"})
+            QVERIFY2(all.contains(type), qPrintable(all));
+    }
+
     void aLongValueIsCutBetweenItsCharacters() {
         for (const char* first : {"", "x"}) {
             const QString value = first + QString("😀").repeated(30);

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 #include <numeric>
 
 namespace zab {
@@ -189,8 +190,30 @@ std::vector<Exercise> roundOfExercises(Prng& random) {
     return round;
 }
 
+namespace {
+
+constexpr int kLargestSeed = 999'999;
+
+/// A student's first problem of a skill follows a story with few servers and one fault, so it is the smallest of
+/// several.
+ProblemName smallestProblem(Skill skill, int wantedCase, Prng& random) {
+    constexpr std::size_t kDraws = 12, kFewServers = 5;
+    std::map<std::tuple<bool, std::size_t>, ProblemName> bySize;
+    for (std::size_t draws = 0; draws < kDraws;) {
+        const ProblemName name{skill, 1 + random.below(kLargestSeed)};
+        if (caseOf(name) != wantedCase) continue;
+        ++draws;
+        const Problem problem = problemOf(name, english);
+        const bool isCrowded = scriptOfProblem(problem).scenario.ensemble.members.size() > kFewServers;
+        bySize.try_emplace({isCrowded, problem.questions.front().text.size()}, name);
+    }
+    return bySize.begin()->second;
+}
+
+}  // namespace
+
 ProblemName nextProblem(const Exercise& exercise, Prng& random) {
-    constexpr int kLargestSeed = 999'999, kMostRefusals = 12;
+    constexpr int kMostRefusals = 12;
     const AnswerHistory history = StudyRecord::historyOf(exercise.skill);
     const int wanted = nextCase(history, casesIn(exercise), random);
     std::vector<ProblemName> row;
@@ -198,6 +221,7 @@ ProblemName nextProblem(const Exercise& exercise, Prng& random) {
         if (!one.isRight) row.clear();
         else if (one.cases != 0 && one.seed != 0) row.push_back({exercise.skill, one.seed});
     }
+    if (history.all().empty()) return smallestProblem(exercise.skill, wanted, random);
     const bool completesRow = std::ssize(row) + 1 == casesIn(exercise);
     row.push_back({exercise.skill});
     for (int refusals = 0;;) {

@@ -54,6 +54,7 @@ public:
         for (std::size_t i = 0; i < m_outline.items.size(); ++i)
             if (!m_outline.items[i].isRest) expand(i);
         countRows();
+        nameTypes();
         return std::move(m_outline);
     }
 
@@ -152,6 +153,16 @@ private:
         m_outline.depth = std::max(m_outline.depth, child.depth);
         above.children.push_back(m_outline.items.size());
         m_outline.items.push_back(std::move(child));
+    }
+
+    void nameTypes() {
+        // The parent of a lock is a container too, but there its children matter more.
+        const auto isOfRareType = [this](const OutlineItem& item) {
+            return item.znode && (item.znode->isContainer() || item.znode->ttlMs() > 0) &&
+                   !recipeIn(m_cluster, item.path);
+        };
+        if (std::ranges::none_of(m_outline.items, isOfRareType)) return;
+        for (OutlineItem& item : m_outline.items) item.namesType = item.depth > 0;
     }
 
     void countRows() {

@@ -16,6 +16,7 @@ struct OutlineItem {
     int depth = 0;
     std::vector<std::size_t> children = {};
     std::string toggle = {};  ///< what a click adds to StageOptions::toggled or removes; empty: nothing to fold
+    bool namesType = false;   ///< Beside a container or a TTL znode, the look of a card no longer tells its type.
     int rows = 1;             ///< The number of rows that this item and its visible descendants take.
 };
 

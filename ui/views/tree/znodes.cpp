@@ -46,9 +46,13 @@ QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     if (!item.znode) return ViewText::tr("does not exist");
     if (QString unread = unreadZnodeWord(in, item.path); !unread.isEmpty()) return unread;
     const Znode& znode = *item.znode;
-    if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
-    if (znode.isContainer()) return ViewText::tr("container");
+    const bool isSequential = item.namesType && sequenceOf(baseName(item.path));
+    if (znode.isEphemeral())
+        return joinedByDot(isSequential ? ViewText::tr("ephemeral sequential") : ViewText::tr("ephemeral"),
+                           znodeOwnerWord(in, znode));
+    if (item.namesType && znode.isContainer()) return ViewText::tr("container");
     if (znode.ttlMs() > 0) return QStringLiteral("TTL");
+    if (item.namesType) return isSequential ? ViewText::tr("persistent sequential") : ViewText::tr("persistent");
     // A plain picture does not count children that it draws.
     if (znode.numChildren > 0 && (!in.isPlain() || item.children.empty()))
         return ViewText::tr("%n children", nullptr, znode.numChildren);

@@ -92,7 +92,12 @@ void drawWritesLanes(Canvas& canvas, const ViewInput& in, const Roster& roster) 
 }
 
 void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
-    drawHeading(canvas, roster.title, ViewText::tr("Writes"));
+    // A newcomer takes the heading for the topic, and a lesson about reads uses this view too.
+    const auto hasRead = [](const ClientView& client) { return client.read.op != OpCode::None; };
+    const QString both = ViewText::tr("Reads and writes");
+    const bool namesBoth = in.isPlain() && std::ranges::any_of(in.cluster.clients, hasRead) &&
+                           canvas.widthOf(both, {TextSize::Body, FontRole::Strong}) <= roster.title.width();
+    drawHeading(canvas, roster.title, namesBoth ? both : ViewText::tr("Writes"));
     drawWritesLanes(canvas, in, roster);
     drawRequestLines(canvas, in, roster, roster.below.right());
     const auto hasNoLog = [](const ServerView& server) { return server.log.empty(); };

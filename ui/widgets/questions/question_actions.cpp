@@ -201,6 +201,7 @@ void QuestionActions::showMessage() {
     if (option && m_poll.canBeTried(*option) && !m_shell.mode.state().isPlainStory())
         message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     const WindowState& state = m_shell.mode.state();
+    message.isLarge = option && m_study.isAlone() && !m_shell.mode.layout().isSmall;
     if (state.isHome) m_shell.messages.withdraw("question");
     else m_shell.messages.post(std::move(message));
     const bool isOfOthers = m_poll.hasEvidence() || m_poll.isOfClaim();

@@ -118,7 +118,7 @@ void MessageOverlay::showMessages() {
         }
         if (!box) QTimer::singleShot(0, this, &MessageOverlay::uncoverPicture);
         if (!box) box = new Box(m_messages, message.owner, m_parent);
-        setTextPixels(*box, m_textPixels);
+        setTextPixels(*box, message.isLarge ? m_textPixels * 4 / 3 : m_textPixels);
         box->display(message);
     }
     placeBoxes();

@@ -42,6 +42,7 @@ struct UserMessage {
     bool hidesHints = false;  ///< The message responds to a gesture, and replaces other hints while it lasts.
     bool isForClass = false;  ///< The class window shows the text too. All other messages stay with the lecturer.
     bool isClosable = true;
+    bool isLarge = false;  ///< It says why an answer is wrong, which matters as much as the caption.
 };
 
 class Messages : public QObject {

@@ -173,6 +173,15 @@ class TestProblems : public ViewFixture {
     std::map<std::pair<Skill, std::int64_t>, Judged> m_judged;
 
 private slots:
+    void aStudentsFirstProblemOnQuorumsIsSmall() {
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            StudyRecord::erase();
+            Prng random(seed);
+            const Problem first = problemOf(nextProblem({Skill::Quorum, true}, random), english);
+            QVERIFY2(scriptOfProblem(first).scenario.ensemble.members.size() <= 5, first.text.c_str());
+        }
+    }
+
     void init() {
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
