@@ -74,8 +74,8 @@ class TestTreeView : public ViewFixture {
 
 private slots:
     void besideAContainerEachZnodeNamesItsType() {
-        const std::string usual = "C1 create /a\nC1 create /b- sequential\nC2 lock /l\nrun until quiet\n";
-        QVERIFY(!textOf(treeOf(after(usual))).contains("persistent"));
+        const std::string usual = "C1 create /a\nC1 create /b- sequential\nrun until quiet\n";
+        QVERIFY(!textOf(treeOf(after(usual + "C2 lock /l\nrun until quiet\n"))).contains("persistent"));
         const QString all = textOf(
             treeOf(after(usual + "C1 create /c container\nC1 create /e- ephemeral sequential\nrun until quiet\n")));
         for (const char* type : {"a persistent", "persistent sequential", "ephemeral sequential", "c container"})
