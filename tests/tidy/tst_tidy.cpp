@@ -87,6 +87,29 @@ Problems layers(const SourceFile& file) {
     return problems;
 }
 
+QList<SourceFile> allFiles();
+
+/// An action's id hides a call from the rule on includes.
+Problems noCallsUpward(const SourceFile& file) {
+    static const QHash<QString, QString> owners = [] {
+        static const QRegularExpression declares(R"x(\.id = "([^"]+)")x");
+        QHash<QString, QString> folders;
+        for (const SourceFile& one : allFiles())
+            if (one.path.startsWith("ui/widgets/"))
+                for (const auto& match : declares.globalMatch(one.text)) folders.insert(match.captured(1), one.folder());
+        return folders;
+    }();
+    if (!file.isCpp() || !file.path.startsWith("ui/widgets/")) return {};
+    static const QRegularExpression calls(R"x(action\("([^"]+)"\)(\.|,\s*&QAction::)trigger\b)x");
+    Problems problems;
+    for (const auto& match : calls.globalMatch(file.text)) {
+        const QString owner = owners.value(match.captured(1), file.folder());
+        if (owner != file.folder() && levels()[owner] >= levels()[file.folder()])
+            problems << file.path + " triggers " + match.captured(1) + " of " + owner + ", so emit a signal instead";
+    }
+    return problems;
+}
+
 /// Commands go right, facts go left: only the bridge holds the engine's machinery, the others see values.
 Problems oneBridge(const SourceFile& file) {
     if (!file.path.startsWith("ui/") || file.path.startsWith("ui/bridge/")) return {};
@@ -338,6 +361,7 @@ QList<NamedRule> rules() {
     const QString spdx = "// SPDX-License-Identifier: GPL-3.0-or-later\n";
     return {
         {"layers", layers, {"engine/zookeeper/zab/x.h", spdx + "#include \"engine/zookeeper/tree/paths.h\"\n"}},
+        {"no calls upward", noCallsUpward, {"ui/widgets/shell/x.cpp", "actions.action(\"file.save\").trigger();\n"}},
         {"one bridge", oneBridge, {"ui/models/x.h", "QString titleOf(const Lab& lab);\n"}},
         {"no simulation in views", noSimulationInViews, {"ui/views/locks/x.cpp", "#include \"engine/teaching/worksheet/worksheet.h\"\n"}},
         {"no threads in widgets", noThreadsInWidgets, {"ui/widgets/hunt/x.h", "QThreadPool m_pool;\n"}},

@@ -74,8 +74,6 @@ void addComparison(Shell& shell) {
     Actions& actions = shell.actions;
     LabClient& client = shell.bench.client;
     const Predicate compares = [&shell] { return shell.progress().comparison.has_value(); };
-    const Predicate canSwap = [&shell, compares] { return compares() && !shell.isOpening(); };
-    const auto swap = [&shell] { shell.bench.client.swapShown(shell.bench.feed.beside().progress().branch); };
     actions.addMenu({"compare", QT_TRANSLATE_NOOP("Shell", "While comparing"), {"branches", 23}, {}, compares});
     actions.add({.id = "compare.next",
                  .label = QT_TRANSLATE_NOOP("Shell", "Next difference"),
@@ -92,27 +90,6 @@ void addComparison(Shell& shell) {
          .menu = {"compare", 2},
          .isEnabled = [&shell] { return shell.progress().comparison.value_or(SideBySide()).parting.has_value(); }},
         [&client] { client.ask(ToParting{}); });
-    actions.add({.id = "compare.swap",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Switch to the other branch"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Faults, requests, and panels apply to the outlined branch"),
-                 .keys = "X",
-                 .menu = {"compare", 10},
-                 .isEnabled = canSwap},
-                swap);
-    const auto addOnly = [&](std::size_t side, const char* id, Text label, const char* key) {
-        actions.add({.id = id,
-                     .label = std::move(label),
-                     .tip = QT_TRANSLATE_NOOP("Shell", "Stops comparing. The other branch is kept."),
-                     .keys = key,
-                     .menu = {"compare", 11},
-                     .isEnabled = canSwap},
-                    [&shell, side, swap] {
-                        if (side != comparisonSideOf(shell.bench.feed)) swap();
-                        shell.bench.client.ask(Compare{BranchInfo::kNone});
-                    });
-    };
-    addOnly(0, "compare.onlyA", QT_TRANSLATE_NOOP("Shell", "Only A"), "Shift+A");
-    addOnly(1, "compare.onlyB", QT_TRANSLATE_NOOP("Shell", "Only B"), "Shift+B");
     addAlignments(shell, compares);
 
     auto* panel = new ComparisonPanel(shell.bench, actions);

@@ -74,6 +74,7 @@ DocumentActions::DocumentActions(Shell& shell)
          .menu = {"file", 20},
          .needsSimulator = true},
         [this] { saveThen(false, {}); });
+    connect(&m_documents, &Documents::saveWanted, this, [this] { saveThen(false, {}); });
     actions.add({.id = "file.saveAs",
                  .label = QT_TRANSLATE_NOOP("Shell", "Save as…"),
                  .keys = "Ctrl+Shift+S",

@@ -6,6 +6,7 @@
 #include "engine/simulator/world/click.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/detour.h"
+#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
 
@@ -231,7 +232,7 @@ void LessonTerminal::enter() {
     if (invocation && awaited() && zkcli::means(*invocation, *awaited())) {
         leave();
         m_resumes = true;
-        return m_shell.actions.action("branch.back").trigger();
+        return m_shell.part<RunActions>().endDetour();
     }
     m_help = helpFor(line, invocation);
     m_doubted = line;

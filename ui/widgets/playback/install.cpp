@@ -11,6 +11,8 @@
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/shell/features.h"
+#include "ui/widgets/stage/stage_controller.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 #include <QTimer>
 
@@ -88,6 +90,8 @@ void installPlayback(Shell& shell) {
     auto* course = new CourseLead(shell);
     new LectureLead(shell, *course, *questions);
     auto* run = new RunActions(shell, *course, *questions);
+    QObject::connect(&shell.part<TwinStages>().controller(), &StageController::nextWanted,
+                     &shell.actions.action("run.next"), &QAction::trigger);
     auto* bar = new CaptionBar(shell, *run);
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);

@@ -218,7 +218,7 @@ void RunActions::press(CourseKey key) {
 void RunActions::goOn() {
     if (skipsLastMotion() || leads(CourseKey::Next)) return;
     if (isAtEndOfDetour(m_shell)) {
-        if (!m_shell.bench.feed.waits()) emit detourEnded();
+        if (!m_shell.bench.feed.waits()) endDetour();
         return;
     }
     // The engine may have reached the caption before the window shows it, so a skip names its target.

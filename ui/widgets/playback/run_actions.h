@@ -65,6 +65,7 @@ public:
     void press(CourseKey key);
     /// Does what Next does, without that check.
     void goOn();
+    void endDetour() { emit detourEnded(); }
     /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
     bool playsToCaptions() const;
 

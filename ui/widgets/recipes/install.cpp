@@ -8,6 +8,7 @@
 #include "ui/widgets/recipes/recipe_acts.h"
 #include "ui/widgets/recipes/recipe_form.h"
 #include "ui/widgets/shell/features.h"
+#include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/details/recipe_inspection.h"
@@ -114,13 +115,14 @@ void addLocksView(Shell& shell) {
          .menu = {"tools", 30}},
         [&shell] { shell.show(kRecipeFormId); });
     addRecipeForm(shell, *acts);
-    shell.actions.add(
+    QAction* find = shell.actions.add(
         {.id = "recipe.find",
          .label = QT_TRANSLATE_NOOP("Shell", "Go to the related waiting client"),
          .tip = QT_TRANSLATE_NOOP(
              "Shell", "Goes to the waiting client associated with the selected packet, ACK, session, or znode"),
          .keys = "Ctrl+J"},
         [&shell] { showInRecipe(shell); });
+    QObject::connect(&shell.part<TwinStages>().controller(), &StageController::recipeWanted, find, &QAction::trigger);
     QObject::connect(acts, &RecipeActs::problem, &shell, [&shell](const QString& text) {
         shell.messages.post({"run", text, UserMessage::Level::Problem, UserMessage::Until::NextRequest});
     });

@@ -105,6 +105,7 @@ signals:
     void replaced();
     /// The user wants a clean slate. replaced() follows.
     void startedAnew();
+    void saveWanted();
     void saved(const QString& path);
     /// path(), knownAt() or isModified().
     void stateChanged();

@@ -192,7 +192,7 @@ void Shell::onNotice(const Notice& notice) {
     if (notice.kind == Kind::BrokenPromise) {
         const QString what = tr(
             "ZabLab stopped this run because of an internal error: %1. Please save the document so that the error can be reproduced.");
-        const UserMessage::Offer save{tr("Save"), [this] { actions.action("file.save").trigger(); }};
+        const UserMessage::Offer save{tr("Save"), [this] { emit documents.saveWanted(); }};
         messages.post({"engine", what.arg(text()), UserMessage::Level::Fatal, UserMessage::Until::NextRun, {save}});
     }
     if (notice.kind == Kind::Branch) documents.show(progress().branches.back());

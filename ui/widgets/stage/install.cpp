@@ -10,6 +10,7 @@
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/stage/view_chooser.h"
+#include "ui/words/comparison/comparison_words.h"
 
 #include <QMenu>
 #include <QSettings>
@@ -40,13 +41,38 @@ void keepRunAhead(Shell& shell, StageView& stage) {
     });
 }
 
+void addSidesOfComparison(Shell& shell) {
+    Actions& actions = shell.actions;
+    const Predicate canSwap = [&shell] { return shell.progress().comparison && !shell.isOpening(); };
+    const auto swap = [&shell] { shell.bench.client.swapShown(shell.bench.feed.beside().progress().branch); };
+    actions.add({.id = "compare.swap",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Switch to the other branch"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Faults, requests, and panels apply to the outlined branch"),
+                 .keys = "X",
+                 .menu = {"compare", 10},
+                 .isEnabled = canSwap},
+                swap);
+    const auto addOnly = [&](std::size_t side, const char* id, Text label, const char* key) {
+        actions.add({.id = id,
+                     .label = std::move(label),
+                     .tip = QT_TRANSLATE_NOOP("Shell", "Stops comparing. The other branch is kept."),
+                     .keys = key,
+                     .menu = {"compare", 11},
+                     .isEnabled = canSwap},
+                    [&shell, side, swap] {
+                        if (side != comparisonSideOf(shell.bench.feed)) swap();
+                        shell.bench.client.ask(Compare{BranchInfo::kNone});
+                    });
+    };
+    addOnly(0, "compare.onlyA", QT_TRANSLATE_NOOP("Shell", "Only A"), "Shift+A");
+    addOnly(1, "compare.onlyB", QT_TRANSLATE_NOOP("Shell", "Only B"), "Shift+B");
+}
+
 void connectStage(Shell& shell, TwinStages& stages) {
     StageView& stage = stages.stage();
     StageController& controller = stages.controller();
     keepRunAhead(shell, stage);
     QObject::connect(&controller, &StageController::inspectorWanted, &shell, [&shell] { shell.show("details"); });
-    QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
-                     &QAction::trigger);
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell](const HitTarget& target) {
         if (target.kind == HitKind::ViewLink) shell.show(target.path);
         if (target.kind == HitKind::Moment) shell.bench.client.seekToEvent(target.event);
@@ -174,6 +200,7 @@ void installStage(Shell& shell) {
         if (!shell.progress().playing) shell.frame.overlay().uncoverPicture();
     };
     QObject::connect(&shell, &Shell::refreshed, stages, uncover, Qt::QueuedConnection);
+    shell.addForSimulator([&shell] { addSidesOfComparison(shell); });
     connectStage(shell, *stages);
     keepStageState(shell, *stages);
     followLessonDetails(shell, *stages);

@@ -70,8 +70,6 @@ void followLessonDetails(Shell& shell, TwinStages& stages) {
     });
     QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &stages,
                      [&shell, &stages] { stages.stage().set(&StageOptions::highlights, shell.progress().highlights); });
-    QObject::connect(&stages.controller(), &StageController::nextWanted, &shell.actions.action("run.next"),
-                     &QAction::trigger);
     QObject::connect(&stages.stage(), &StageView::targetClicked, &shell, [&shell](const HitTarget& target) {
         const bool isInDrawer = target.path == "round" && !shell.showsReal();
         showMeaning(shell.messages, target.kind == HitKind::Term && !isInDrawer ? termNamed(target.path) : nullptr);
