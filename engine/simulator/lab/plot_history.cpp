@@ -9,6 +9,11 @@
 namespace zab {
 namespace {
 
+Zxid newestOnDisk(const Replica& replica) {
+    const SnapshotFile* snapshot = replica.disk().newestValidSnapshot();
+    return std::max(replica.disk().log.last(), snapshot ? snapshot->name : Zxid());
+}
+
 /// The median time from proposal to commit over the last commits in sight.
 SimTime commitLatency(const Trace& trace) {
     constexpr EventId kWindow =
@@ -53,9 +58,11 @@ PlotSample plotCountsOf(const World& world) {
     if (const ServerId leader = reach.presumedLeader(); leader && reach.leading(leader))
         sample.outstandingProposals = static_cast<std::int64_t>(reach.leading(leader)->outstanding.size());
     reach.all.forEach([&](ServerId s) {
-        const Zxid applied = reach.server(s).applied();
-        const std::int64_t lag = applied.epoch() == newest.epoch() ? newest.value - applied.value : newest.counter();
-        sample.lag.push_back(reach.replica(s).serving() ? std::max<std::int64_t>(0, lag) : -1);
+        // A server that does not serve would start from its disk.
+        const Replica& replica = reach.replica(s);
+        const Zxid held = replica.serving() ? reach.server(s).applied() : newestOnDisk(replica);
+        const std::int64_t lag = held.epoch() == newest.epoch() ? newest.value - held.value : newest.counter();
+        sample.lag.push_back(held > newest ? 0 : lag);
     });
     return sample;
 }

@@ -39,8 +39,7 @@ private slots:
         QVERIFY(again.player.play());
         QCOMPARE(again.lab.world().now(), sec(8));
         QCOMPARE(again.lab.trace().digest(), run.lab.trace().digest());
-        QCOMPARE(again.lab.view().sample.lag,
-                 std::vector<std::int64_t>({-1, 0, 0}));  // a server that is down has no lag
+        QCOMPARE(again.lab.view().sample.lag, run.lab.view().sample.lag);
     }
 
     void expectationsSeeWhatHasLeftMemory() {

@@ -99,8 +99,11 @@ private slots:
         perform("heal all\nrun 2s\ncrash S1\nrun 1ms");
         settle();
         QCOMPARE(value(kLag), "none");
-        QCOMPARE(legend(), "S1: –|S2: 0|S3: 0");
-        QVERIFY(std::isnan(lastPoint(kLag).value));
+        perform("run 1s\nC9 connect S3\nC9 create /while-s1-is-down\nrun 1s");
+        settle();
+        QCOMPARE(value(kLag), "S1: behind by 2");
+        QCOMPARE(legend(), "S1: 2|S2: 0|S3: 0");
+        QCOMPARE(lastPoint(kLag).value, 2.0);
         clickAt(0.5);
         QCOMPARE(value(kLatency), "no commits");
     }
@@ -162,7 +165,7 @@ private slots:
         settle();
         expectRange(0, now());
         pointAt(4);
-        QCOMPARE(legend(), "S1: –|S2: 0|S3: 0");
+        QCOMPARE(legend(), "S1: 0|S2: 0|S3: 0");
     }
 
     void playMovesTheRangeOnlyWhileItShowsThePresent() {
