@@ -34771,12 +34771,6 @@ Screenshots: %1, saved in %2</source>
         <source>%1: %2 deleted</source>
         <translation>%1：%2 被删除</translation>
     </message>
-    <message numerus="yes">
-        <source>needs %n ACKs</source>
-        <translation>
-            <numerusform>需要 %n 个 ACK</numerusform>
-        </translation>
-    </message>
     <message>
         <source>its ACK was lost in the crash</source>
         <translation>它的 ACK 随崩溃丢失</translation>
@@ -35659,6 +35653,46 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Reads and writes</source>
         <translation>读写</translation>
+    </message>
+    <message>
+        <source>Write %1: %2</source>
+        <translation>写请求 %1：%2</translation>
+    </message>
+    <message>
+        <source>knows of the commit</source>
+        <translation>已得知提交</translation>
+    </message>
+    <message>
+        <source>newest epoch</source>
+        <translation>epoch 最新</translation>
+    </message>
+    <message>
+        <source>older epoch</source>
+        <translation>epoch 较旧</translation>
+    </message>
+    <message>
+        <source>newest log</source>
+        <translation>日志最新</translation>
+    </message>
+    <message>
+        <source>older log</source>
+        <translation>日志较旧</translation>
+    </message>
+    <message>
+        <source>tie: larger id</source>
+        <translation>相同：id 较大</translation>
+    </message>
+    <message>
+        <source>tie: smaller id</source>
+        <translation>相同：id 较小</translation>
+    </message>
+    <message>
+        <source>%1 in flight from %2</source>
+        <translation>来自 %2 的 %1 传输中</translation>
+    </message>
+    <message>
+        <source>%1: not committed</source>
+        <translation>%1：未提交</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/countdown.h"
+#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"
@@ -213,8 +214,11 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
         return buildView(kind, cluster, trace, everything, theme, size);
     }
     // In a motion, a focus that jumps at every step would only flicker.
-    const Event* focus = isPlain && cluster.playing ? nullptr : focusOf(cluster, trace, kind);
-    const ViewInput in{tidied ? *tidied : cluster, trace, options, focus, hasLeftovers};
+    const bool isRoutine = cluster.traffic.isOn && cluster.subject.isOfLoad;
+    const bool flickers = (isPlain && cluster.playing) || (isRoutine && (cluster.playing || options.isFile));
+    const Event* focus = flickers ? nullptr : focusOf(cluster, trace, kind);
+    ViewInput in{tidied ? *tidied : cluster, trace, options, focus, hasLeftovers};
+    in.followed = followedWriteOf(in);
     StageScene scene = sceneOfView(kind, in, theme, size, isPlain ? zoomOfPlainView(kind, in, theme, size) : 1);
     if (!in.shows(Detail::Power))
         std::erase_if(scene.things, [](const ShapeGroup& thing) { return thing.target.kind == HitKind::Power; });

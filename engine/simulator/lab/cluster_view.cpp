@@ -181,13 +181,18 @@ PacketView packetView(const World& world, const PendingInput& in, bool held) {
         else if (c->type == MessageType::ClientReply) p.xid = static_cast<const ClientReplyBody&>(*c->body).xid;
         else if (c->type == MessageType::ClientPing) p.xid = kPingXid;
         else if (c->type == MessageType::ClientWatchEvent) p.xid = kNotificationXid;
+        if (const auto* call = dynamic_cast<const ClientCallBody*>(c->body.get())) p.data = call->request.data().substr(0, 128);
         if (const auto* answer = dynamic_cast<const ClientReplyBody*>(c->body.get())) p.data = answer->reply.data.substr(0, 128);
         if (const auto* fired = dynamic_cast<const WatcherEventBody*>(c->body.get())) {
             p.watchEvent = watchEventName(fired->type);
             p.watchPath = fired->path;
         }
     }
+    if (const auto* f = std::get_if<Forwarded>(&in.message))
+        if (const auto* forwarded = dynamic_cast<const ForwardedCall*>(f->body.get()); forwarded && forwarded->call)
+            p.data = forwarded->call->request.data().substr(0, 128);
     if (const auto* n = std::get_if<Notification>(&in.message)) {
+        p.voteEpoch = n->vote.peerEpoch;
         p.voteLeader = n->vote.leader;
         p.voteRound = n->vote.round;
         p.stale = n->vote.round < world.host(in.to.server()).server.replica().round() && n->vote.state == ServerState::Looking;

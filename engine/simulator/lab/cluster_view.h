@@ -50,6 +50,7 @@ struct LogCell {
     bool doomed = false;                ///< a leader has sent TRUNC or SNAP, and its history does not have this entry
     bool isDescribed = true;            ///< false: only its zxid is known, as in a real server's log lines
     bool neverCommits = false;          ///< a real server's later lines show that the ensemble drops it
+    std::string value = {};             ///< This is the beginning of the data that it writes.
 };
 struct ProposalView {
     Zxid zxid;
@@ -164,7 +165,8 @@ struct PacketView {
     EventId event = kNoEvent;           ///< the PacketSent event
     std::int32_t xid = 0;               ///< between client and server: as in its header (-1, -2 and -4 are special); 0 = none
     std::string watchEvent = {}, watchPath = {};   ///< of a watch's notification: "NodeDataChanged", "/a"
-    std::string data = {};              ///< of a reply to getData: the beginning of the value
+    std::string data = {};              ///< This is the beginning of the value that a request writes or a reply reads.
+    Epoch voteEpoch = 0;
 };
 struct LinkView {
     ServerId a, b;                      ///< a < b
@@ -266,7 +268,7 @@ struct PlotSample {
     SimTime time;
     std::int64_t queuedPackets = 0, outstandingProposals = 0;
     SimTime commitLatency;              ///< median of the last commits
-    std::vector<std::int64_t> lag;      ///< per server: transactions behind the newest committed; -1: it does not serve
+    std::vector<std::int64_t> lag;      ///< per server: transactions behind the newest committed; -1: unknown
 };
 enum class ViewSource : std::uint8_t { Simulator, Logs, Live };
 /// A znode of a live ensemble whose children are not all in the tree.

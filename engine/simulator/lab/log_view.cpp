@@ -13,6 +13,8 @@ namespace zab {
 namespace {
 
 constexpr std::size_t kLogCells = 12;
+/// So many bytes fit into a string without an allocation.
+constexpr std::size_t kValueBytes = 15;
 
 /// Whether the log has transactions older than `zxid`, but not `zxid` itself. O(files * log records).
 bool passesOver(const TxnLog& log, Zxid zxid) {
@@ -53,6 +55,7 @@ LogCell logCellOf(const Txn& txn, LogLook look, const SafetyChecker& checker) {
     if (!change || change->body.error() != ErrorCode::Ok) return cell;
     cell.path = change->body.path();
     cell.op = change->body.op();
+    cell.value = change->body.data().substr(0, kValueBytes);
     return cell;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/trace/trace.h"
 
 namespace zab::tests {
@@ -30,6 +31,14 @@ inline std::vector<PacketView> expectedPackets(const ClusterView& cluster, const
     std::erase_if(packets,
                   [&](const PacketView& p) { return std::max(lastChanges[p.from], lastChanges[p.to]) > p.event; });
     return packets;
+}
+
+/// Whether the sender has stayed with that leader since it sent the packet.
+inline bool isOfConnectionTo(ServerId leader, const PacketView& packet, const Trace& trace) {
+    for (EventId id = trace.size() - 1; id >= trace.firstKept(); --id)
+        if (const Event& e = trace.at(id); e.kind == EventKind::LeaderElected && e.actor == packet.from)
+            return id < packet.event && fields::Vote{e}.candidate() == leader;
+    return true;
 }
 
 }  // namespace zab::tests

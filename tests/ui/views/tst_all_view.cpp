@@ -130,9 +130,40 @@ private slots:
     }
 
     void fifteenServersLeaveRoomForTheChart() {
-        const StageScene scene = sceneOf(ViewKind::All, tests::momentAfter(busy(15)));
+        const StageScene scene = sceneOf(ViewKind::All, tests::momentAfter(busy(15) + "crash S1\n"));
         QCOMPARE(thingsOf(scene, HitKind::Server).size(), 15U);
         QCOMPARE(thingsOf(scene, HitKind::Chart).size(), 1U);
+    }
+
+    void theProjectorFollowsOneWriteUntilItsLastCommitLands() {
+        tests::OwnPlayer player(tests::scriptOf(busy(5)));
+        player.play();
+        std::map<Zxid, QRectF> columns;
+        std::map<Zxid, QStringList> counts;
+        for (int input = 0; input < 600; ++input) {
+            player.own.stepInput();
+            tests::Moment moment = tests::momentOf(player.own, QString::number(input));
+            moment.cluster.playing = true;
+            const StageScene scene = buildView(ViewKind::All, moment.cluster, moment.trace, {},
+                                               Theme::light(true).onScreen(768), {1350, 616});
+            QVERIFY(!chartIn(scene));
+            const auto heads = thingsOf(scene, HitKind::Proposal);
+            QCOMPARE(heads.size(), 1U);
+            const Zxid zxid = heads.front()->target.zxid;
+            const ShapeGroup* band = thingWithKey(scene, keys::followed(zxid));
+            const QRectF column = band ? band->bounds : QRectF();
+            QVERIFY(column.isValid() && columns.try_emplace(zxid, column).first->second == column);
+            const QString count = heads.front()->state;
+            if (!counts[zxid].contains(count)) counts[zxid] << count;
+            for (const ShapeGroup* message : thingsOf(scene, HitKind::Packet)) {
+                const PacketView* packet =
+                    findBy(moment.cluster.packets, message->target.sequence, &PacketView::sequence);
+                if (packet->type == MessageType::Proposal || packet->type == MessageType::Commit)
+                    QCOMPARE(textOf(*message).contains(" v"), packet->zxid == zxid);
+            }
+        }
+        QVERIFY(counts.size() >= 3);
+        QCOMPARE(std::next(counts.begin())->second.join('|'), "has 0, needs 3|has 1, needs 3|has 2, needs 3|committed");
     }
 
     void everyThingHasItsKeyFromASingleView() {

@@ -137,8 +137,17 @@ private slots:
     void aLargerIdThatLostByItsZxidIsNotInTheDecidingColumn() {
         const std::string script =
             std::string(kSettled) + "crash S4\nC1 connect S1\nrun until quiet\ncrash S5\nstart S4\n";
-        const QString myIds = partOf(sceneAt(stepsAfter(script), ElectionStage::Compare), "field 2");
+        const QString myIds = partOf(sceneAt(stepsAfter(script), ElectionStage::Quorum), "field 2");
         QVERIFY2(myIds.startsWith("3. myid decides 1 2 3 ") && myIds.endsWith(" out"), qPrintable(myIds));
+    }
+
+    void theHighlightedFieldIsTheOneThatTheCaptionNames() {
+        // The epoch changes S1's vote, although the id decides between the other two.
+        const std::string script =
+            "servers 5\nstart all\nrun until quiet\ncrash S1\ncrash S5\nrun until leader S4\nrun until quiet\n"
+            "crash S4\nrun to 5.001s\nstart S1\n";
+        const StageScene scene = sceneAt(stepsAfter(script), ElectionStage::Compare);
+        QVERIFY2(partOf(scene, "field 0").contains("decides"), qPrintable(textOf(scene)));
     }
 
     void theStripLightsWhatIsHappeningAndTheRowsFollow() {
@@ -300,7 +309,7 @@ private slots:
     }
 
     void eachVoteInFlightPointsAtItsReceiverInItsCandidatesColor() {
-        int votes = 0;
+        int votes = 0, chips = 0;
         for (const tests::Moment& moment : m_moments) {
             const StageScene scene = sceneOf(ViewKind::Election, moment);
             int labeled = 0;
@@ -313,6 +322,11 @@ private slots:
                 const QPolygonF& shaft = vote->shapes.front().points;
                 if (textOf(*vote).isEmpty()) {
                     QVERIFY2(shaft.size() == 4 && QPointF::dotProduct(shaft[2] - shaft[0], way) > 0, whereIs(moment));
+                } else if (textOf(*vote) == serverWord(packet->voteLeader, moment.cluster.myIds)) {
+                    const VoteView sent{packet->voteLeader, packet->zxid, packet->voteEpoch};
+                    QVERIFY2(compareVotes(moment.cluster, sent, serverIn(moment.cluster, packet->to)->vote).firstWins,
+                             whereIs(moment));
+                    ++chips;
                 } else {  // One of the first votes shows its fields in place of an arrowhead.
                     const QString myId = QString::number(moment.cluster.myIds.of(packet->voteLeader));
                     QVERIFY2(++labeled == 1 && textOf(*vote).endsWith("myid " + myId), whereIs(moment));
@@ -323,7 +337,7 @@ private slots:
                 ++votes;
             }
         }
-        QVERIFY(votes > 0);
+        QVERIFY(votes > 0 && chips > 0);
     }
 
     void aBallotBoxHoldsTheVotesThatItsServerHasHeard() {
@@ -353,4 +367,5 @@ private slots:
 };
 
 QTEST_MAIN(TestElectionView)
+#include "engine/simulator/lab/view_voting.h"
 #include "tst_election_view.moc"

@@ -41,15 +41,15 @@ class TestImprovisedViews : public ViewFixture {
     }
 
 private slots:
-    void aLateAckIsAHollowCheck() {
+    void aLateAckIsAGrayDot() {
         const StageScene scene = writes("crash S4\nfsync S3 50ms\nC1 set /a \"2\"\nrun 1s\n");
         QStringList looks;
         for (const ShapeGroup* lamp : thingsOf(scene, HitKind::AckLamp)) {
             if (lamp->target.zxid != Zxid::make(1, 5)) continue;
             const bool hasCheck = std::ranges::count(lamp->shapes, ShapeKind::Icon, &Shape::kind) > 0;
-            looks << (!hasCheck ? "none" : lamp->shapes[0].fill == lamp->shapes[0].stroke ? "filled" : "hollow");
+            looks << (hasCheck ? "check" : lamp->shapes[0].fill == lamp->shapes[0].stroke ? "dot" : "none");
         }
-        QCOMPARE(looks.join(' '), "filled filled hollow none filled");
+        QCOMPARE(looks.join(' '), "check check dot none check");
     }
 
     void anUncommittedValueSaysSo() {
@@ -154,6 +154,16 @@ private slots:
         const QString text = textOf(sceneOf(ViewKind::Writes, two));
         QVERIFY2(text.contains("Leader S4") && text.contains("S5 is frozen"), qPrintable(text));
         expectLegible(ViewKind::Writes, {two});
+    }
+
+    void anOldLeaderIsGrayAndNoQueueRunsThroughIt() {
+        const StageScene scene = writes("clock S5 10%\npartition S1 S2 S3 | S4 S5\nrun 13s\n");
+        const ShapeGroup* old = thingWithKey(scene, keyOf("leader panel", 5));
+        QVERIFY2(old && thingWithKey(scene, keyOf("leader panel", 3)), qPrintable(textOf(scene)));
+        QVERIFY(old->shapes.front().stroke == Theme::light().color(Ink::TextSoft));
+        for (const int follower : {1, 2})
+            for (const Shape& part : old->shapes)
+                QVERIFY(!part.rect.intersects(boundsOf(scene, keys::queue(ServerId{follower}))));
     }
 
     void countdownsAreOnTheirOwners() {

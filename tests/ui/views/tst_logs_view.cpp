@@ -87,7 +87,7 @@ private slots:
             if (entry->target.zxid == Zxid::make(2, 1)) writes[entry->target.server.value] = textOf(*entry);
         QCOMPARE(writes[1], "2.1 create /d");
         QCOMPARE(writes[2], "2.1 create /d");
-        QCOMPARE(writes[3], "2.1 create /c");  // S3 crashed before the zxid was used again.
+        QCOMPARE(writes[3], "2.1 create /c on disk");  // S3 crashed before the zxid was used again.
     }
 
     void theSplitZxidIsNotOneThatTruncRemoved() {
@@ -132,19 +132,37 @@ private slots:
         QVERIFY(pairs > 0);
     }
 
-    void anEntryIsFilledExactlyIfItIsCommittedAndOnDisk() {
+    void anEntryIsFilledExactlyIfItsServerHasItAndKnowsOfTheCommit() {
         std::array<int, 2> seen{};
         for (const tests::Moment& moment : m_moments) {
             const StageScene scene = sceneOf(ViewKind::Logs, moment);
             for (const ShapeGroup* cell : thingsOf(scene, HitKind::LogCell)) {
                 const ServerView& server = moment.cluster.servers.at(cell->target.server.value - 1);
                 const bool isOnDisk = cell->target.zxid <= server.lastSynced;
-                QVERIFY2(isSolid(*cell) == (isOnDisk && traceCommits(moment.trace, cell->target.zxid)),
+                const Zxid known = std::max(server.lastCommitted, server.serving ? server.lastProcessed : Zxid());
+                const bool isSettled = cell->shapes.front().fill == Theme::light().color(Ink::Track);
+                const bool knows = isSettled || cell->target.zxid <= known;
+                QVERIFY2(isSolid(*cell) == (isOnDisk && knows && traceCommits(moment.trace, cell->target.zxid)),
                          whereIs(moment));
                 ++seen.at(isSolid(*cell) ? 1 : 0);
             }
         }
         QVERIFY(seen[0] > 0 && seen[1] > 0);
+    }
+
+    void anElectionComparesTheEndsOfTheLogs() {
+        const auto contestAfter = [](const std::string& lines) {
+            const StageScene scene =
+                sceneOf(ViewKind::Logs, tests::momentAfter("servers 3\nstart all\nrun 1s\nC1 connect S3\nrun 1s\n" +
+                                                           lines + "crash S3\nrun 100ms\n"));
+            QStringList words;
+            for (const int server : {1, 2, 3})
+                if (const ShapeGroup* tag = thingWithKey(scene, keyOf("log contender", server))) words << textOf(*tag);
+            return words.join(" | ");
+        };
+        QCOMPARE(contestAfter(""), "last zxid 1.1 tie: smaller id | last zxid 1.1 tie: larger id");
+        QCOMPARE(contestAfter("cut S2-S3\nC1 create /a\nrun 12s\n"),
+                 "last zxid 1.2 newest log | last zxid 1.1 older log");
     }
 
     void anEntryThatIsAppliedTooEarlyIsNotDrawnAsCommitted() {

@@ -74,7 +74,8 @@ private slots:
                         {.kind = HitKind::LogCell, .server = ServerId{server}, .zxid = Zxid::make(1, counter)});
                     return entry ? entry->shapes.front().fill : QColor();
                 };
-                for (const int server : {1, 2, 3}) QCOMPARE(fillOf(server, 2), theme.color(Ink::LogCell));
+                for (const int server : {1, 3}) QCOMPARE(fillOf(server, 2), theme.color(Ink::LogCell));
+                QCOMPARE(fillOf(2, 2), fillOf(3, 3));
                 QCOMPARE(fillOf(1, 3), theme.color(Ink::Surface));
                 QVERIFY(fillOf(3, 3).isValid() && fillOf(3, 3) != fillOf(1, 3) && fillOf(3, 3) != fillOf(3, 2));
                 ofUncommitted.insert(fillOf(3, 3).rgb());
@@ -91,7 +92,7 @@ private slots:
         }
         const tests::Moment voting = tests::momentAfter("servers 5\nstart S1 S2\nrun 1s\n");
         const QString text = textOf(sceneOf(ViewKind::Election, voting, {660, 400}));
-        QVERIFY2(text.contains("2/5") && !text.contains("2/3"), qPrintable(text));
+        QVERIFY2(text.contains("has 2 needs 3") && !text.contains("2/"), qPrintable(text));
     }
 
     void aLessonGetsFourPhasesOnlyIfItNamesThem() {

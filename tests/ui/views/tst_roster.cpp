@@ -123,7 +123,7 @@ private slots:
     void aClientStaysWhenItLosesItsConnectionAndLeavesWhenItCloses() {
         const std::string lost =
             settled(5) + "C2 close\nrun 1s\nC1 set /a \"2\"\nrun until S5 logged 1.8\ncrash S5\nrun 150ms\n";
-        const StageScene scene = sceneOf(ViewKind::Election, tests::momentAfter(lost));
+        const StageScene scene = sceneOf(ViewKind::Writes, tests::momentAfter(lost));
         QCOMPARE(thingsOf(scene, HitKind::Client).size(), 1U);
         QCOMPARE(textOf(*thingWithKey(scene, keyOf("answer", 1))),
                  "setData(/a, \"2\") CONNECTIONLOSS sent to S1, forwarded to S5, and numbered 1.8");

@@ -205,6 +205,9 @@ private slots:
             if (!leader || std::ranges::count_if(moment.cluster.servers, leads) > 1) continue;
             ClusterView shown = moment.cluster;
             shown.packets = tests::expectedPackets(moment.cluster, moment.trace);
+            std::erase_if(shown.packets, [&](const PacketView& packet) {
+                return !tests::isOfConnectionTo(leader, packet, moment.trace);
+            });
             for (const ShapeGroup* link : thingsOf(scene, HitKind::Link)) {
                 const ServerId follower = link->target.server == leader ? link->target.other : link->target.server;
                 for (const auto& [from, to] : {std::pair(leader, follower), std::pair(follower, leader)}) {
@@ -221,6 +224,24 @@ private slots:
         QVERIFY(cells > 0);
     }
 
+    void aRequestOfAnOldConnectionIsNotInTheNewLeadersQueue() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 3\nstart all\nrun 1s\nC1 connect S2\nrun 1s\npartition S1 S2 | S3\nC1 create /a\nrun 12s\n");
+        const auto request = std::ranges::find(moment.cluster.packets, MessageType::Request, &PacketView::type);
+        QVERIFY(moment.cluster.leader == ServerId{2} && request != moment.cluster.packets.end());
+        QVERIFY(!thingWithKey(sceneOf(ViewKind::Writes, moment), keyOf("message", request->sequence)));
+    }
+
+    void openWritesGetColumnsBeforeFinishedOnes() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 3\nstart all\nrun 1s\nC1 connect S3\nC1 create /a\nrun 1s\nfsync S1 S2 1s\n"
+            "C1 create /b\nC1 create /c\nC1 create /d\nC1 create /e\nrun 50ms\n");
+        const StageScene scene = sceneOf(ViewKind::Writes, moment);
+        QStringList columns;
+        for (const ShapeGroup* head : thingsOf(scene, HitKind::Proposal)) columns << textOf(*head).section(' ', 0, 0);
+        QCOMPARE(columns.join(' '), "1.3 1.4 1.5 1.6");
+    }
+
     void eachCounterHasTheAcksThatTheLeaderHas() {
         int lamps = 0;
         for (const tests::Moment& moment : m_moments) {
@@ -233,8 +254,8 @@ private slots:
                     return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid &&
                            thing.target.server == lamp->target.server;
                 }));
-                const QRegularExpression wanted(isOpen ? R"(needs|\d/\d)"
-                                                       : "committed|done|refused");  // A narrow counter is brief.
+                // A narrow counter has only its zxid, and leaves the count to its lamps.
+                const QRegularExpression wanted(isOpen ? R"(needs|^[\d.]+( set)?$)" : "committed|done|refused");
                 QVERIFY2(counter.contains(wanted), whereIs(moment) + " " + counter.toUtf8());
                 if (!isOpen) continue;
                 QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),

@@ -19,6 +19,10 @@ QString card(ActorId actor) {
 
 QString entry(ServerId server, Zxid zxid) { return keyOf("entry", server.value, zxid.value); }
 
+QString followed(Zxid zxid) { return keyOf("followed entries", zxid.value); }
+
+bool isOfFollowed(const QString& key) { return key.startsWith(u"followed entries "); }
+
 QString proposal(ServerId leader, Zxid zxid) { return keyOf("proposal", zxid.value, leader.value); }
 
 QString ack(ServerId leader, Zxid zxid, ServerId voter) {
@@ -34,6 +38,10 @@ QString sentVote(ServerId server) { return keyOf("vote sent", server.value); }
 QString znode(const std::string& path) { return keyOf("znode", path); }
 
 QString watches(const std::string& path, WatchBand band) { return keyOf("watches", path, static_cast<int>(band)); }
+
+QString notificationWay(ClientId client) { return keyOf("notification way", client.value); }
+
+bool isOfWatch(const QString& key) { return key.startsWith(u"watches ") || key.startsWith(u"notification way "); }
 
 QString received(ClientId client) { return keyOf("received", client.value); }
 

@@ -21,6 +21,9 @@ namespace keys {
 
 QString card(ActorId actor);
 QString entry(ServerId server, Zxid zxid);
+/// The band behind the entries of the write that a picture follows.
+QString followed(Zxid zxid);
+bool isOfFollowed(const QString& key);
 QString proposal(ServerId leader, Zxid zxid);
 QString ack(ServerId leader, Zxid zxid, ServerId voter);
 QString ballot(ServerId owner, ServerId voter);
@@ -28,6 +31,9 @@ QString tally(ServerId server);
 QString sentVote(ServerId server);
 QString znode(const std::string& path);
 QString watches(const std::string& path, WatchBand band);
+QString notificationWay(ClientId client);
+/// Whether the key is one of the last two.
+bool isOfWatch(const QString& key);
 /// The cell of a client's SendThread that shows the last packet.
 QString received(ClientId client);
 /// The notification of the Locks view, once it has arrived.

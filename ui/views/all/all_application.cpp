@@ -13,12 +13,14 @@ namespace {
 constexpr std::size_t kShortestChain = 3;
 constexpr double kStairPitch = 1.8;
 
-/// The leader, or else the running server that has applied the most.
+/// The leader, or else the running server that has applied the most. A minority comes last, because the tree of a
+/// server that has lost its leader holds writes that will be dropped.
 const ServerView* serverWithNewestTree(const ViewInput& in) {
     if (in.cluster.leader) return in.server(in.cluster.leader);
+    const auto rankOf = [](const ServerView& one) { return std::pair(one.reachesQuorum, one.lastProcessed); };
     const ServerView* newest = nullptr;
     for (const ServerView& server : in.cluster.servers)
-        if (isRunning(server) && (!newest || server.lastProcessed >= newest->lastProcessed)) newest = &server;
+        if (isRunning(server) && (!newest || rankOf(server) >= rankOf(*newest))) newest = &server;
     return newest;
 }
 

@@ -124,7 +124,7 @@ QRectF drawAllChart(Canvas& canvas, const ViewInput& in, QRectF area, QRectF foo
     canvas.text(isInColumn ? lineOf(area, 0, kTitleHeight) : footer, {isLatency ? latency : commits}, type);
     if (isInColumn) area.setTop(area.top() + kTitleHeight);
     else footer.setLeft(footer.left() + std::max(canvas.widthOf(commits, type), canvas.widthOf(latency, type)) + 0.7);
-    if (in.options.powerButtons) footer = drawChartToggles(canvas, in, footer, isInColumn);
+    if (in.options.powerButtons && !canvas.isProjected()) footer = drawChartToggles(canvas, in, footer, isInColumn);
     const RunChart chart = shownChartOf(in.cluster, in.trace, in.options);
     canvas.begin(kChartKey, {}, area);
     canvas.backdrop();

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/words/narration/deciding_comparison.h"
 
 #include <map>
 
@@ -125,6 +126,9 @@ std::optional<VoteComparison> shownComparison(const ViewInput& in) {
         if (const std::optional<Field> decides = decidingField(e.rule)) comparison = comparisonAt(in, e, *decides);
         return comparison.has_value();
     };
+    const bool isOfWholeStep = in.focus && !in.cluster.subject.isDetail && !in.options.stepByVote;
+    if (const Event* told = isOfWholeStep ? decidingComparison(in.cluster.subject, in.trace) : nullptr)
+        if (isComparison(*told)) return comparison;
     const Event* handled = handledVote(in);
     return handled && anyEffectOf(in, *handled, isComparison) ? comparison : std::nullopt;
 }

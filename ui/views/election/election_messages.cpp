@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The messages of an election, from their senders' rows on the left to their receivers' rows on the right.
+#include "engine/simulator/lab/view_voting.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/election/election_parts.h"
@@ -56,6 +57,22 @@ void addEarlierReplies(const ViewInput& in, std::vector<const Event*>& arrivals)
     }
 }
 
+/// Returns, for each LOOKING server, the best of the votes in flight that beat its own.
+std::map<ActorId, const PacketView*> votesThatChangeMinds(const ViewInput& in) {
+    const auto voteIn = [](const PacketView& one) { return VoteView{one.voteLeader, one.zxid, one.voteEpoch}; };
+    std::map<ActorId, const PacketView*> best;
+    for (const PacketView& packet : in.cluster.packets) {
+        if (packet.type != MessageType::Notification || packet.held || packet.stale || !packet.voteLeader) continue;
+        const ServerView& receiver = *in.server(packet.to.server());
+        if (!isLookingVoter(receiver)) continue;
+        const auto rival = best.find(packet.to);
+        if (compareVotes(in.cluster, voteIn(packet), rival == best.end() ? receiver.vote : voteIn(*rival->second))
+                .firstWins)
+            best[packet.to] = &packet;
+    }
+    return best;
+}
+
 class ElectionExchange {
 public:
     ElectionExchange(Canvas& canvas, const ViewInput& in, const Roster& roster, ElectionZone zone, bool hasRounds)
@@ -102,7 +119,8 @@ public:
         }
     }
 
-    /// A small arrowhead in its candidate's color. Too many lines would only hide the few that matter.
+    /// A vote that will change a mind is a chip with its candidate, and any other is a faint arrowhead. Too many lines
+    /// would only hide the few that matter.
     void drawVotesInFlight(bool areFaint) {
         constexpr std::ptrdiff_t kMostLines = 24, kMostVotes = 72;
         const auto isVote = [](const PacketView& p) { return p.type == MessageType::Notification && !p.held; };
@@ -110,6 +128,7 @@ public:
         std::map<std::pair<ActorId, ActorId>, int> ahead;
         std::ptrdiff_t drawn = 0;
         const PacketView* example = areFaint || count > kMostLines ? nullptr : exampleOfFirstVotes();
+        const std::map<ActorId, const PacketView*> changing = votesThatChangeMinds(m_in);
         for (const PacketView& packet : m_in.cluster.packets) {
             const QLineF way = isVote(packet) ? wayOf(packet.from.server(), packet.to.server()) : QLineF();
             if (way.isNull() || !isRunning(*m_in.server(packet.to.server()))) continue;
@@ -129,7 +148,8 @@ public:
                           along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
             const QPointF across(-along.y() * 0.4, along.x() * 0.4);
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
-            if (m_in.isPlain()) {
+            const auto decisive = changing.find(packet.to);
+            if (m_in.isPlain() || (decisive != changing.end() && decisive->second == &packet)) {
                 drawNamedPacket(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
                                 way.pointAt(std::max(0.1, 0.9 * reached - 3.2 * place / way.length())));
                 continue;
@@ -139,6 +159,7 @@ public:
             m_canvas.polygon({center - along * 0.3, center + across - along * 0.55, center + along * 0.6,
                               center - across - along * 0.55},
                              (counts ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.plain()).edge);
+            m_canvas.fade();
         }
         if (example) drawVoteWithFields(*example);
     }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_race.h"
 
+#include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/narration/deciding_comparison.h"
 #include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
@@ -242,6 +244,16 @@ void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featu
     race.verdicts = {};
 }
 
+/// The caption of a changed vote names the field that changed it, which need not be the one that decides the race.
+void enterRacesOrChange(ElectionRace& race, const ViewInput& in, const ServerView& featured) {
+    ElectionRace ofChange = race;
+    enterRaces(race, in, featured);
+    const bool isOfChange = in.focus && (in.cluster.subject.topic == StepTopic::NewRound ||
+                                         decidingComparison(in.cluster.subject, in.trace));
+    if (isOfChange && race.decides && enterComparison(ofChange, in) && ofChange.decides != race.decides)
+        race = std::move(ofChange);
+}
+
 /// During Play the servers may be ahead of the step, so their state has to bear it out.
 bool isStillVoting(const ViewInput& in, const ServerView& voter) {
     if (voter.state == ServerState::Looking) return true;
@@ -287,7 +299,7 @@ ElectionRace electionRaceOf(const ViewInput& in) {
     if (isQuestionOpen(in)) return race;
     const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
     if (isOfOneVote && enterComparison(race, in)) return race;
-    if (race.isVoting) enterRaces(race, in, *voter);
+    if (race.isVoting) enterRacesOrChange(race, in, *voter);
     else if (!enterWinByHistory(race, in)) race.remark = remarkOnEqualHistories(in, race);
     if (const QString why = isOfOneVote ? whyNotCompared(in) : QString(); !why.isEmpty()) race.remark = why;
     return race;

@@ -45,7 +45,7 @@ ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster, bool ha
     const bool isWide = width >= 54;
     const double fields = hasTable ? std::clamp(width * 0.27, 9.6, 15.0) * shareOfVoteFields(in) : 0;
     const double rest = width - fields;
-    double tally = isWide ? 12.2 : 6.2;
+    double tally = isWide ? 12.2 : 7.2;
     const double pitch =
         std::clamp((rest - tally - (isWide ? 19 : std::max(10.5, width * 0.32))) / count, 1.7, kWidestBallot);
     double received = std::min(pitch * count, rest - tally - 0.6);
@@ -211,7 +211,6 @@ void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     else if (showsTextbookPhases(in)) drawPhaseStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     else if (in.shows(Detail::Sync)) drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     drawElectionLanes(canvas, in, roster, race);
-    drawRequestLines(canvas, in, roster, roster.below.right());
     drawElectionFooter(canvas, in, race, roster);
 }
 

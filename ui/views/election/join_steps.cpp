@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a row of the Election view says once its server has a leader.
 #include "ui/views/election/election_parts.h"
+#include "ui/views/kit/acks.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
@@ -28,7 +29,7 @@ JoinStep countOfBarrier(const ViewInput& in, const ServerIds& passed, const Serv
     if (const auto terms = quorumWordsOf(in.cluster, leader, passed))
         return {JoinStep::State::Happening, terms->count, terms->brief};
     return {JoinStep::State::Happening, ViewText::tr("has %1, needs %2").arg(passed.size()).arg(leader.needed),
-            QStringLiteral("%1/%2").arg(passed.size()).arg(leader.voters)};
+            acksAgainstQuorum({static_cast<int>(passed.size()), leader.needed})};
 }
 
 /// `leader` is nullptr if the server's leader does not lead, or no longer.

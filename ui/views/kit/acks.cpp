@@ -49,12 +49,23 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
     return commits;
 }
 
+std::vector<AckCounter> fromFollowedOn(const ViewInput& in, const ServerView& leader, std::size_t most) {
+    const auto commits = std::max<std::int64_t>(0, leader.lastCommitted.value - in.followed.value + 1);
+    std::vector<AckCounter> counters = recentCommits(in, leader.id, static_cast<std::size_t>(commits));
+    std::ranges::reverse(counters);
+    for (const ProposalView& proposal : leader.outstanding)
+        if (proposal.zxid >= in.followed) counters.push_back({proposal, false});
+    counters.resize(std::min(most, counters.size()));
+    return counters;
+}
+
 }  // namespace
 
 std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leader, std::size_t most) {
+    if (in.followed.epoch() == leader.currentEpoch && in.followed != Zxid()) return fromFollowedOn(in, leader, most);
     const Zxid focused = focusedZxid(in, leader.id);
-    const bool hasJustCommitted = in.isFocus(leader.id) && in.focus->kind == EventKind::Committed;
-    const std::size_t least = std::min<std::size_t>(most, most > 1 || hasJustCommitted ? 1 : 0);
+    const bool isFocusOnCommit = focused != Zxid() && focused <= leader.lastCommitted;
+    const std::size_t least = std::min<std::size_t>(most, isFocusOnCommit ? 1 : 0);
     std::vector<AckCounter> counters =
         recentCommits(in, leader.id, std::max(least, most - std::min(most, leader.outstanding.size())));
     std::ranges::reverse(counters);
@@ -109,9 +120,10 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
 }
 
 void drawAckCheck(Canvas& canvas, QPointF center, double radius, bool isLate) {
-    const QColor &surface = canvas.color(Ink::Surface), &green = canvas.color(Ink::Ack);
-    canvas.circle(center, radius, {isLate ? surface : green, green, {}});
-    canvas.icon(center, radius * 1.3, "check", isLate ? canvas.color(Ink::LeadingText) : surface);
+    const QColor &gray = canvas.color(Ink::TextSoft), &green = canvas.color(Ink::Ack);
+    if (isLate) return canvas.circle(center, radius * 0.4, {gray, gray, {}});
+    canvas.circle(center, radius, {green, green, {}});
+    canvas.icon(center, radius * 1.3, "check", canvas.color(Ink::Surface));
 }
 
 }  // namespace zab

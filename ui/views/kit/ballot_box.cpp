@@ -2,6 +2,7 @@
 #include "ui/views/kit/ballot_box.h"
 
 #include "engine/simulator/trace/event_fields.h"
+#include "ui/views/kit/acks.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
@@ -114,6 +115,7 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
                const QRectF& room) {
     const bool hasQuorum = server.state != ServerState::Looking || server.finalizing;
     QString words = ViewText::tr("has %1").arg(box.count), brief = QString::number(box.count);
+    bool isMajority = false;
     if (hasQuorum) {
         words = ViewText::tr("has %1: a quorum").arg(box.count);
         brief = ViewText::tr("quorum");
@@ -122,7 +124,8 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
         brief = terms->brief;
     } else if (in.cluster.knowsVoters) {
         words = ViewText::tr("has %1, needs %2").arg(box.count).arg(server.needed);
-        brief = QStringLiteral("%1/%2").arg(box.count).arg(server.voters);
+        brief = acksAgainstQuorum({box.count, server.needed});
+        isMajority = true;
     }
     canvas.begin(keys::tally(server.id), {HitKind::Tally, server.id}, room);
     canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),
@@ -130,7 +133,18 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     const double used = drawCandidate(canvas, room, box.choice, in.cluster.myIds);
     Type type{room.width() < 12 ? TextSize::Small : TextSize::Body, FontRole::Strong};
     if (hasQuorum) type.color = canvas.color(Ink::LeadingText);
-    canvas.text(room.adjusted(used + 0.5, 0, 0, 0), {words, brief, QString::number(box.count), {}}, type);
+    const QRectF rest = room.adjusted(used + 0.5, 0, 0, 0);
+    if (canvas.text(rest, {words, {}}, type) > 0) return;
+    // A majority has one wording, so it takes two lines before it takes a shorter one.
+    const QString needs = ViewText::tr("needs %1", "ACKs").arg(server.needed);
+    type.size = TextSize::Small;
+    if (isMajority && rest.height() >= 2.2 && canvas.widthOf(needs, type) <= rest.width()) {
+        const QRectF upper = lineOf(rest, rest.height() / 2 - 1.1, 1.1);
+        canvas.text(upper, {ViewText::tr("has %1").arg(box.count), {}}, type);
+        canvas.text(upper.translated(0, 1.1), {needs}, type);
+        return;
+    }
+    canvas.text(rest, {words, brief, QString::number(box.count), {}}, type);
 }
 
 }  // namespace zab

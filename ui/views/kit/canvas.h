@@ -76,6 +76,7 @@ public:
     Tone solid(Ink ink, Ink text) const;
     Tone crashed() const;  ///< gray and dashed
     Tone frozen() const;   ///< striped like ice
+    bool isProjected() const { return m_theme.projector(); }
     bool isDark() const { return m_theme.isDark(); }
 
     /// Starts a thing, which is a ShapeGroup that receives all shapes drawn next. Things with the same `key` in two

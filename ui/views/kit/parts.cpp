@@ -11,6 +11,7 @@
 #include "ui/words/text/standalone.h"
 
 #include "engine/simulator/lab/client_handle.h"
+#include "ui/views/kit/followed_write.h"
 
 namespace zab {
 namespace {
@@ -89,14 +90,14 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
 }
 
 Tone toneOf(const Canvas& canvas, const ViewInput& in, const PacketView& packet) {
-    if (isOfBackgroundWrite(in, packet))
-        return {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
+    if (isOfOtherWrite(in, packet))
+        return {canvas.color(Ink::LineStrong), canvas.color(Ink::LineStrong), canvas.color(Ink::Text)};
     if (isRefusal(in, packet)) return canvas.solid(Ink::Down, Ink::OnDown);
     if (packet.type == MessageType::ClientReply)
         return {canvas.color(Ink::Surface), canvas.color(Ink::OnClient), canvas.color(Ink::OnClient)};
     if (packet.type == MessageType::ClientRequest || packet.type == MessageType::Request)
         return canvas.solid(Ink::OnClient, Ink::Surface);
-    if (packet.type != MessageType::Proposal) return toneOf(canvas, packet.type);
+    if (packet.type != MessageType::Proposal && !isOfFollowedWrite(in, packet)) return toneOf(canvas, packet.type);
     return toneOf(canvas, EntryState::Committed, entryInk(in, packet.zxid));
 }
 
@@ -296,11 +297,13 @@ bool isPing(const PacketView& packet) {
 
 // --- Log entries -----------------------------------------------------------------------------------------------------
 
-EntryState entryStateOf(const LogCell& entry, const ServerView& server) {
+EntryState entryStateOf(const LogCell& entry, const ServerView& server, const ClusterView& cluster) {
     if (entry.doomed) return EntryState::Doomed;
     // A follower can apply an entry before its own disk has it, so `look` does not tell.
     if (entry.look < LogLook::Fsynced || entry.zxid > server.lastSynced) return EntryState::NotOnDisk;
-    if (entry.committed) return EntryState::Committed;
+    // A real server does not tell of each commit that it learns of.
+    const bool knows = cluster.isReal() || entry.look >= LogLook::Committed || entry.zxid <= server.lastCommitted;
+    if (entry.committed) return knows ? EntryState::Committed : EntryState::OnDisk;
     return entry.isDescribed || entry.neverCommits ? EntryState::NotCommitted : EntryState::Unsure;
 }
 
@@ -335,6 +338,10 @@ Ink entryInk(const ViewInput& in, Zxid zxid) {
     return in.shows(Detail::Epochs) ? epochInk(zxid.epoch()) : Ink::LogCell;
 }
 
+Ink entryInk(const ViewInput& in, const LogCell& entry) {
+    return isRefusedWrite(entry) ? Ink::Down : entryInk(in, entry.zxid);
+}
+
 Tone toneOf(const Canvas& canvas, EntryState state, Ink ink) {
     if (state == EntryState::Settled) return canvas.solid(Ink::Track, Ink::Text);
     if (state == EntryState::Committed && ink == Ink::Sync) {  // Small black letters are hard to read on this purple.
@@ -362,10 +369,10 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
                  cell);
     if (canvas.hasWords())
         describeLogEntry(canvas, in, server, entry.zxid, {writeWord(entry), logLookWord(entry.look)});
-    const EntryState state = entryStateOf(entry, *in.server(server));
+    const EntryState state = entryStateOf(entry, *in.server(server), in.cluster);
     // A plain picture has no legend, so it says in words that an entry is not on disk yet.
     const bool isSaving = state == EntryState::NotOnDisk, hasWord = in.isPlain() && cell.height() >= 2.4;
-    canvas.box(cell, toneOf(canvas, state, entryInk(in, entry.zxid)), Edge::Thin, 0.35);
+    canvas.box(cell, toneOf(canvas, state, entryInk(in, entry)), Edge::Thin, 0.35);
     const double half = cell.height() / 2;
     canvas.userText(hasWord && isSaving ? lineOf(cell, 0.15, half) : cell, name,
                     {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
@@ -383,15 +390,19 @@ void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std:
                 newest = entry.zxid;
     const Ink ink = entryInk(in, newest.value_or(Zxid::make(1, 0)));
     const Type type = softType(canvas);
+    const auto wordOf = [&in](EntryState state) {
+        const bool isOfKnowledge = state == EntryState::Committed && !in.cluster.isReal();
+        return isOfKnowledge ? ViewText::tr("knows of the commit") : entryStateWord(state);
+    };
     double width = -1;
-    for (const EntryState state : states) width += canvas.widthOf(entryStateWord(state), type) + 2.4;
+    for (const EntryState state : states) width += canvas.widthOf(wordOf(state), type) + 2.4;
     for (; !states.empty() && width > line.width(); states.pop_back())
-        width -= canvas.widthOf(entryStateWord(states.back()), type) + 2.4;
+        width -= canvas.widthOf(wordOf(states.back()), type) + 2.4;
     canvas.begin({});
     double x = line.right() - width;
     for (const EntryState state : states) {
         canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, state, ink), Edge::Normal, 0.2);
-        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {entryStateWord(state)}, type) + 2.4;
+        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {wordOf(state)}, type) + 2.4;
     }
 }
 

@@ -25,7 +25,7 @@ Type softType(const Canvas& canvas, TextSize size = TextSize::Small, Qt::Alignme
 Tone toneOf(const Canvas& canvas, const ServerView& server);
 Tone toneOf(const Canvas& canvas, const ClientView& client);
 Tone toneOf(const Canvas& canvas, MessageType type);
-/// A PROPOSAL has the color of the log entry that it becomes.
+/// A PROPOSAL has the color of the log entry that it becomes, and so has every message of the followed write.
 Tone toneOf(const Canvas& canvas, const ViewInput& in, const PacketView& packet);
 /// For tooltips and screen readers.
 QString serverSentence(const ViewInput& in, const ServerView& server);
@@ -76,16 +76,19 @@ double shareOfLane(const PacketView& packet, SimTime now, double last = 0.85);
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
 bool isPing(const PacketView& packet);
 
-/// In every view, an entry is solid once it is committed, pale while it is only on disk, and empty before that.
+/// In every view, an entry is solid once its server knows of the commit, pale while it is only on disk, and empty
+/// before that.
 /// The Logs view also has settled entries, which are committed on every server.
 enum class EntryState : std::uint8_t { Committed, NotCommitted, Unsure, NotOnDisk, Doomed, Settled, OnDisk };
-EntryState entryStateOf(const LogCell& entry, const ServerView& server);
+EntryState entryStateOf(const LogCell& entry, const ServerView& server, const ClusterView& cluster);
 QString entryStateWord(EntryState state);
 /// Of earlier epochs, a snapshot has only what was committed.
 bool isLeftOutOfSnapshot(const ClusterView& cluster, Zxid snapshot, Zxid zxid);
 Ink epochInk(Epoch epoch);
 /// Returns the color of the entry's epoch, or one color for all while a lesson leaves epochs out.
 Ink entryInk(const ViewInput& in, Zxid zxid);
+/// A refused write stays red, like its PROPOSAL.
+Ink entryInk(const ViewInput& in, const LogCell& entry);
 Tone toneOf(const Canvas& canvas, EntryState state, Ink ink = Ink::LogCell);
 /// Gives the entry that is being drawn its tooltip, which has both forms of the zxid if zxids are shown.
 void describeLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid zxid, QStringList lines);
@@ -93,7 +96,6 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
 /// Draws the legend for as many of these states as fit, at the right end of `line`. It has the color of the newest
 /// entry that has been drawn.
 void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line,
-                   std::vector<EntryState> states = {EntryState::Committed, EntryState::NotCommitted,
-                                                     EntryState::NotOnDisk});
+                   std::vector<EntryState> states = {EntryState::Committed, EntryState::OnDisk, EntryState::NotOnDisk});
 
 }  // namespace zab

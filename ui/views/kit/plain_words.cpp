@@ -3,7 +3,6 @@
 
 #include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/zookeeper/client/traffic_job.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/kit/znode_facts.h"
@@ -19,28 +18,6 @@ const Event* newestUpTo(const ViewInput& in, EventId last, EventKind kind, Match
     return in.trace.newest({{kind}, {}, std::min(last, in.trace.size() - 1) + 1, in.oldestEvent()}, matches);
 }
 
-/// The client's call that the packet carries, forwards, proposes or answers; nullptr if there is none.
-const Event* callCarriedBy(const ViewInput& in, const PacketView& packet) {
-    const auto callOf = [&](SessionId session, std::int64_t xid) {
-        return newestUpTo(in, packet.event, EventKind::ClientRequest, [&](const Event& e) {
-            return fields::Call{e}.session() == session && fields::Call{e}.xid() == xid;
-        });
-    };
-    if (packet.type == MessageType::Proposal) {
-        const Event* made = newestUpTo(in, packet.event, EventKind::ProposalMade,
-                                       [&](const Event& e) { return fields::Write{e}.zxid() == packet.zxid; });
-        return made ? callOf(fields::Proposal{*made}.session(), fields::Proposal{*made}.xid()) : nullptr;
-    }
-    if (packet.type == MessageType::Request) {
-        const Event* forwarded = newestUpTo(in, packet.event, EventKind::RequestForwarded,
-                                            [&](const Event& e) { return e.actor == packet.from; });
-        return forwarded ? callOf(fields::Call{*forwarded}.session(), fields::Call{*forwarded}.xid()) : nullptr;
-    }
-    const ActorId client = packet.from.isClient() ? packet.from : packet.to;
-    return newestUpTo(in, packet.event, EventKind::ClientRequest,
-                      [&](const Event& e) { return e.actor == client && fields::Call{e}.xid() == packet.xid; });
-}
-
 /// A recipe's calls come from no command, so only their kind and path are known.
 QString carriedRequestWords(const ViewInput& in, const PacketView& packet) {
     const Event* made = callCarriedBy(in, packet);
@@ -49,6 +26,8 @@ QString carriedRequestWords(const ViewInput& in, const PacketView& packet) {
     const auto* call = cause ? std::get_if<ClientCall>(in.trace.command(*cause)) : nullptr;
     const std::string path = call ? call->request.path() : std::string(in.trace.text(made->text));
     if (call && !call->request.data().empty()) return holdingWord(path, call->request.data());
+    if (made->actor.isClient() && in.cluster.traffic.has(made->actor.client()) && !packet.data.empty())
+        return holdingWord(path, packet.data);
     if (call && call->request.watch()) return ViewText::tr("watches %1").arg(shortPathWord(path));
     return path.empty() ? QString() : shownCallWords(in, opName(opFamily(fields::Call{*made}.op())), path);
 }
@@ -88,6 +67,27 @@ QString serverPacketWords(const ViewInput& in, const PacketView& packet) {
 }
 
 }  // namespace
+
+const Event* callCarriedBy(const ViewInput& in, const PacketView& packet) {
+    const auto callOf = [&](SessionId session, std::int64_t xid) {
+        return newestUpTo(in, packet.event, EventKind::ClientRequest, [&](const Event& e) {
+            return fields::Call{e}.session() == session && fields::Call{e}.xid() == xid;
+        });
+    };
+    if (packet.type == MessageType::Proposal) {
+        const Event* made = newestUpTo(in, packet.event, EventKind::ProposalMade,
+                                       [&](const Event& e) { return fields::Write{e}.zxid() == packet.zxid; });
+        return made ? callOf(fields::Proposal{*made}.session(), fields::Proposal{*made}.xid()) : nullptr;
+    }
+    if (packet.type == MessageType::Request) {
+        const Event* forwarded = newestUpTo(in, packet.event, EventKind::RequestForwarded,
+                                            [&](const Event& e) { return e.actor == packet.from; });
+        return forwarded ? callOf(fields::Call{*forwarded}.session(), fields::Call{*forwarded}.xid()) : nullptr;
+    }
+    const ActorId client = packet.from.isClient() ? packet.from : packet.to;
+    return newestUpTo(in, packet.event, EventKind::ClientRequest,
+                      [&](const Event& e) { return e.actor == client && fields::Call{e}.xid() == packet.xid; });
+}
 
 QString shownStateWord(const ViewInput& in, const ServerView& server) {
     if (in.shows(Detail::States)) return stateWord(server);
@@ -181,24 +181,13 @@ bool namesClients(const ViewInput& in) {
     return std::ranges::count_if(in.cluster.clients, counts) > 1;
 }
 
-bool isRefusedWrite(const ServerView& server, Zxid zxid) {
-    const LogCell* entry = entryAt(server.log, zxid);
-    return entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
+bool isRefusedWrite(const LogCell& entry) {
+    return entry.isDescribed && (entry.op == OpCode::None || entry.op == OpCode::Error);
 }
 
-bool isOfBackgroundWrite(const ViewInput& in, const PacketView& packet) {
-    if (!in.cluster.traffic.isOn || !in.cluster.leader) return false;
-    const auto isFollowed = [&in](std::string_view path) {
-        return path == TrafficJob::kConfig || std::ranges::count(in.options.paths, path) > 0;
-    };
-    if (packet.type == MessageType::Request) {
-        const Event* call = callCarriedBy(in, packet);
-        return !call || (in.cluster.traffic.has(call->actor.client()) && !isFollowed(in.trace.text(call->text)));
-    }
-    const bool isOfWrite = packet.type == MessageType::Proposal || packet.type == MessageType::Ack ||
-                           packet.type == MessageType::Commit || packet.type == MessageType::Inform;
-    const LogCell* entry = isOfWrite ? entryAt(in.server(in.cluster.leader)->log, packet.zxid) : nullptr;
-    return entry && !isFollowed(entry->path);
+bool isRefusedWrite(const ServerView& server, Zxid zxid) {
+    const LogCell* entry = entryAt(server.log, zxid);
+    return entry && isRefusedWrite(*entry);
 }
 
 bool isRefusal(const ViewInput& in, const PacketView& packet) {

@@ -26,8 +26,9 @@ QString shownPacketWords(const ViewInput& in, const PacketView& packet);
 bool isRefusal(const ViewInput& in, const PacketView& packet);
 /// A refused write takes a zxid too, but only its error is logged and committed.
 bool isRefusedWrite(const ServerView& server, Zxid zxid);
-/// Traffic has several writes under way at once. Only those to its configuration and to the user's znodes stand out.
-bool isOfBackgroundWrite(const ViewInput& in, const PacketView& packet);
+bool isRefusedWrite(const LogCell& entry);
+/// Returns the client's call that the packet carries, forwards, proposes or answers, or nullptr.
+const Event* callCarriedBy(const ViewInput& in, const PacketView& packet);
 /// Several clients may have requests on their way, so each request says whose it is.
 bool namesClients(const ViewInput& in);
 /// The zxid, or else the path of the znode that the write changes. It is empty if there is none.

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/words/text/stage_words.h"
 
@@ -47,14 +48,30 @@ struct QueuePlan {
     double rowHeight = 0;
 };
 
+/// The followed write says what it carries, and each other one is only a tick that keeps its place in the order.
+QueueCellWords wordsUnderTraffic(const Canvas& canvas, const ViewInput& in, const PacketView& packet, QSizeF room) {
+    constexpr double kForTicks = 2.4;
+    if (isOfOtherWrite(in, packet)) return {{}, {}, kNarrowestCell};
+    const QString whole = shownPacketWords(in, packet), brief = chipWords(in, packet);
+    if (!isOfFollowedWrite(in, packet)) return queueCellWords(canvas, whole, 0, true);
+    const QString name = QLatin1Char(' ') + followedWriteName(in);
+    QueueCellWords words = queueCellWords(canvas, whole.section(u' ', 0, 0) + name, room.height(), false);
+    if (words.width > room.width() - kForTicks)
+        words = queueCellWords(canvas, brief.left(packet.type == MessageType::Proposal ? 1 : 3) + name, 0, true);
+    return words;
+}
+
 /// Where full names would hide the order of a queue, as on a phone, the cells are chips, on two rows if needed.
 QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const PacketView* const> messages,
                     const QueueLane& lane) {
-    constexpr double kLeastForBusyNames = 22;
     const QSizeF room = lane.rect.size();
     constexpr std::size_t kMostCells = 24, kLeastForOrder = 3;
     messages = messages.first(std::min(messages.size(), kMostCells));
     QueuePlan plan{.rowHeight = room.height()};
+    if (in.cluster.traffic.isOn && !in.isPlain()) {
+        for (const PacketView* packet : messages) plan.cells.push_back(wordsUnderTraffic(canvas, in, *packet, room));
+        return plan;
+    }
     for (const PacketView* packet : messages) {
         const bool isPhrase = (in.isPlain() && !in.shows(Detail::Packets)) || packet->type == MessageType::Request;
         plan.cells.push_back(queueCellWords(canvas, shownPacketWords(in, *packet), room.height(), isPhrase));
@@ -66,14 +83,12 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
     const bool mayShorten = canvas.isNarrow() || in.isPlain();
     const bool isCrowded =
         messages.size() >= 2 && mayShorten && widthOfCells(std::span(plan.cells).first(wanted)) > room.width();
-    // Under traffic, several messages pass through a queue at once, and each needs room to move.
-    const bool isBusy = in.cluster.traffic.isOn && !lane.isWire && room.width() < kLeastForBusyNames;
-    if (!isCrowded && !isBusy) return plan;
+    if (!isCrowded) return plan;
     for (std::size_t i = 0; i < messages.size(); ++i) {
         const QString words = chipWords(in, *messages[i]);
         plan.cells[i] = {words, {}, canvas.widthOf(words, kQueueCellName) + 0.45};
     }
-    if (widthOfCells(plan.cells) > room.width() && room.height() >= 2.4 && !isBusy) {
+    if (widthOfCells(plan.cells) > room.width() && room.height() >= 2.4) {
         plan.rows = 2;
         plan.rowHeight = (room.height() - kCellGap) / 2;
     }
@@ -105,6 +120,9 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
     beginMessage(canvas, in, packet, cell);
     joinQueue(canvas, packet, lane, row);
     if (isFocusedMessage(in, packet)) canvas.focus();
+    if (words.first.isEmpty() && isOfOtherWrite(in, packet))
+        return canvas.box(lineOf(cell, cell.height() * 0.15, cell.height() * 0.7), toneOf(canvas, in, packet),
+                          Edge::Thin, 0.2);
     canvas.box(cell, toneOf(canvas, in, packet), Edge::Thin, lane.isWire ? std::min(0.9, cell.height() / 2) : 0.35);
     if (words.second.isEmpty()) {
         canvas.text(cell, {words.first, words.first.section(QLatin1Char(' '), 0, 0), {}}, kQueueCellName);

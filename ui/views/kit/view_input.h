@@ -17,6 +17,7 @@ struct ViewInput {
     const StageOptions& options;
     const Event* focus = nullptr;        ///< what the caption is about; see focusOf()
     bool hasEarlierExperiments = false;  ///< see leftovers.h
+    Zxid followed = {};                  ///< See followed_write.h.
 
     bool shows(Detail detail) const { return options.details.has(detail); }
     /// A lesson has named its details, so the picture has only what those need.

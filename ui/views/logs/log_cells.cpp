@@ -8,8 +8,6 @@
 #include "ui/words/text/real_words.h"
 #include "ui/words/text/stage_words.h"
 
-#include <set>
-
 namespace zab {
 namespace {
 
@@ -71,7 +69,7 @@ bool isNamedAfterZxid(const LogCell& entry) {
 /// A stopped server knows of no commits, and this run has not seen what became of the writes of a `disk` line. Such an
 /// entry is open only as far as ZabLab knows, so it is not called "not committed".
 EntryState loggedStateOf(const LogCell& entry, const ServerView& server, const ClusterView& cluster) {
-    const EntryState state = entryStateOf(entry, server);
+    const EntryState state = entryStateOf(entry, server, cluster);
     const bool isOnlyStored = !cluster.isReal() && (!isRunning(server) || isNamedAfterZxid(entry));
     return state == EntryState::NotCommitted && isOnlyStored ? EntryState::OnDisk : state;
 }
@@ -81,7 +79,7 @@ void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, E
     const bool isNewest = std::ranges::none_of(in.cluster.servers, [&entry](const ServerView& server) {
         return !server.log.empty() && server.log.back().zxid > entry.zxid;
     });
-    Tone tone = toneOf(canvas, state, entryInk(in, entry.zxid));
+    Tone tone = toneOf(canvas, state, entryInk(in, entry));
     // What a caption outlines must be the only outline, and a question may ask which log is the newest.
     if (isNewest && !isQuestionOpen(in) && in.options.evidence.empty() && in.options.highlights.empty())
         tone.edge = canvas.color(Ink::Text);
@@ -130,12 +128,13 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     if (in.isPlain()) {
         drawPlainEntry(canvas, in, entry, state, cell);
     } else {
-        const bool isSettled =
-            state == EntryState::Committed && entry.zxid <= row.settled && isOnEveryServer(in.cluster, entry.zxid);
-        canvas.box(cell, toneOf(canvas, isSettled ? EntryState::Settled : state, entryInk(in, entry.zxid)),
-                   Edge::Normal, 0.45);
-        const bool isOpen = state == EntryState::NotCommitted || state == EntryState::OnDisk;
-        drawEntryWords(canvas, cell, entry, state, remarkOnCommitted(entry, row, in.cluster),
+        const bool isSettled = entry.committed && state != EntryState::NotOnDisk && state != EntryState::Doomed &&
+                               entry.zxid <= row.settled && isOnEveryServer(in.cluster, entry.zxid);
+        canvas.box(cell, toneOf(canvas, isSettled ? EntryState::Settled : state, entryInk(in, entry)), Edge::Normal,
+                   0.45);
+        const bool isOpen = !entry.committed && (state == EntryState::NotCommitted || state == EntryState::OnDisk);
+        drawEntryWords(canvas, cell, entry, isSettled ? EntryState::Committed : state,
+                       remarkOnCommitted(entry, row, in.cluster),
                        isOpen && (entry.neverCommits || entry.zxid < in.cluster.committed));
     }
     const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned &&
@@ -340,11 +339,9 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
 void drawLogCellLegend(Canvas& canvas, const ViewInput& in, const std::vector<LogRow>& rows, const QRectF& line) {
     const bool removes = std::ranges::any_of(
         rows, [](const LogRow& row) { return std::ranges::any_of(row.server->log, &LogCell::doomed); });
-    std::vector<EntryState> states{EntryState::Committed, EntryState::NotCommitted, EntryState::NotOnDisk};
-    std::set<EntryState> shown;
-    for (const LogRow& row : rows)
-        for (const LogCell& entry : row.server->log) shown.insert(loggedStateOf(entry, *row.server, in.cluster));
-    if (shown.contains(EntryState::OnDisk) && !shown.contains(EntryState::NotCommitted)) states[1] = EntryState::OnDisk;
+    std::vector<EntryState> states{EntryState::Committed,
+                                   in.cluster.isReal() ? EntryState::NotCommitted : EntryState::OnDisk,
+                                   EntryState::NotOnDisk};
     if (rows.front().isPartial) states.back() = EntryState::Unsure;
     if (rows.front().settled.counter() > 0) states.insert(std::next(states.begin()), EntryState::Settled);
     if (removes) states.insert(states.begin(), EntryState::Doomed);

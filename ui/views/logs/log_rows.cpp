@@ -77,7 +77,8 @@ Zxid newestSettledOf(const ClusterView& cluster, const std::vector<LogRow>& rows
         const ServerView& server = *row.server;
         Zxid own = server.diskSnapshot;
         for (const LogCell& entry : server.log)
-            if (!entry.voided && entryStateOf(entry, server) == EntryState::Committed) own = std::max(own, entry.zxid);
+            if (!entry.voided && !entry.doomed && entry.committed && entry.zxid <= server.lastSynced)
+                own = std::max(own, entry.zxid);
         settled = std::min(settled, row.recovery.had == row.recovery.got ? own : std::min(own, row.recovery.had));
     }
     return settled;

@@ -3,6 +3,7 @@
 
 #include "ui/views/kit/leadership.h"
 #include "ui/views/logs/log_cells.h"
+#include "ui/views/logs/log_contest.h"
 #include "ui/views/logs/log_epochs.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/words/glossary/glossary.h"
@@ -100,6 +101,9 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const auto recovers = [](const LogRow& row) { return row.recovery.mode != SyncMode::None; };
     if (in.shows(Detail::Sync) && std::ranges::any_of(rows, recovers))
         tag = lanes.width() >= 50 ? 7.8 : std::max(tag, 3.9);
+    const std::vector<LogContender> contest =
+        tag == 0 && lanes.width() >= 30 ? logContestOf(in) : std::vector<LogContender>();
+    if (!contest.empty()) tag = 7.8;
     const std::vector<LogColumn> columns =
         logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, in, rows, roster));
     const ServerView* leader = shownLeader(in);
@@ -119,6 +123,8 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
                      {lane.top(), lane.height(), roster.yOf(leader ? leader->id : row.server->id)});
         drawRecoveryTag(canvas, in, row, lane.adjusted(lane.width() - tag, 0, 0, 0));
     }
+    drawLogContest(canvas, in, roster.endingAt(columns.empty() ? lanes.right() : columns.back().right + 0.6 + tag),
+                   contest, tag);
     if (columns.empty()) drawEmptyLogs(canvas, in, lanes);
     if (in.isPlain()) return drawRequestLines(canvas, in, roster, lanes.right());
     // The clients' requests keep room for their shortest wording.

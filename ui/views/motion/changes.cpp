@@ -218,6 +218,9 @@ void Changes::addTo(StageScene& frame, const Schedule& schedule, double ms,
             m_isOtherView ? isPartOfServerCard(*thing) : hasOwnRoute(*thing) && shown->bounds != thing->bounds;
         (passesOthers ? inFront : frame.things).push_back(*std::move(shown));
     }
+    for (const auto& [key, still] : awaited.asKeyValueRange())
+        if (const ShapeGroup* earlier = m_changes[still].still.find(key); earlier && !m_changes[now].still.find(key))
+            inFront.push_back(*earlier);
     for (const std::size_t i : active)
         for (const ShapeGroup* thing : m_changes[i].leaving) {
             if (i > now || (!m_isOtherView && m_changes[now].still.find(thing->key))) continue;

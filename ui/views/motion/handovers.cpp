@@ -32,6 +32,22 @@ std::vector<const ShapeGroup*> resultsOfHandover(const Handover& handover, const
     return results;
 }
 
+bool followsOtherWrite(const Still& still, Zxid write) {
+    const auto isOfOther = [own = keys::followed(write)](const ShapeGroup& thing) {
+        return keys::isOfFollowed(thing.key) && !thing.key.startsWith(own);
+    };
+    return write != Zxid() && still.view().traffic.isOn && std::ranges::any_of(still.scene().things, isOfOther);
+}
+
+/// A watch fires because its znode has changed.
+QStringList keysOfWatches(const Still& before, const Still& after) {
+    QStringList watches;
+    for (const Still* still : {&before, &after})
+        for (const ShapeGroup& thing : still->scene().things)
+            if (keys::isOfWatch(thing.key)) watches << thing.key;
+    return watches;
+}
+
 }  // namespace
 
 Handovers::Handovers(std::span<const Still> stills, const Trace& trace) {
@@ -39,6 +55,7 @@ Handovers::Handovers(std::span<const Still> stills, const Trace& trace) {
     for (std::size_t i = 1; i < stills.size(); ++i) {
         std::vector<Handover> handovers = handoversAmong(trace, stills[i - 1].events(), stills[i].events());
         if (handovers.size() > kMostAtOnce) continue;
+        std::erase_if(handovers, [&](const Handover& one) { return followsOtherWrite(stills[i - 1], one.write); });
         std::ranges::reverse(handovers);  // Of several that lead to one thing, the newest has made it what it is.
         for (const Handover& handover : handovers)
             for (const ShapeGroup* result : resultsOfHandover(handover, stills[i]))
@@ -66,14 +83,18 @@ void Handovers::add(const Handover& handover, const ShapeGroup& result, std::spa
         const ShapeGroup token =
             isWords ? valueTagOf(*origin, result, after.em()) : tokenOf(handover, *origin, result, after.em());
         const FlightEnd to = isWords ? FlightEnd{Kind::Place, &token} : endAt(result, isValue);
+        std::size_t readyAt = still;
+        while (readyAt > 0 && stills[readyAt - 1].find(key)) --readyAt;
         return m_tokens.push_back({Flight(token, endAt(*origin, anchor.isContainer), to, after), still, result.key,
-                                   result.target, handover.endsInEvent});
+                                   result.target, handover.endsInEvent, readyAt,
+                                   isValue && !isWords ? keysOfWatches(before, after) : QStringList()});
     }
 }
 
 void Handovers::askForTime(Schedule& schedule) const {
     for (const Token& token : m_tokens) {
-        if (token.endsInEvent) schedule.require(0, token.still, kHandoverMs);
+        // An origin that has just appeared must land before anything can leave it.
+        if (token.endsInEvent) schedule.require(token.readyAt, token.still, (token.readyAt > 0 ? 2 : 1) * kHandoverMs);
         else schedule.require(token.still, schedule.end(), kHandoverMs);
     }
 }
@@ -104,8 +125,9 @@ QHash<QString, std::size_t> Handovers::awaitedAt(const Schedule& schedule, doubl
     QHash<QString, std::size_t> awaited;
     for (const Token& token : m_tokens) {
         const double sinceMs = ms - schedule.msOf(token.still);
-        if (!token.endsInEvent && sinceMs >= 0 && sinceMs < kHandoverMs && !awaited.contains(token.result))
-            awaited[token.result] = token.still - 1;
+        if (token.endsInEvent || sinceMs < 0 || sinceMs >= kHandoverMs) continue;
+        for (const QString& key : token.followers + QStringList(token.result))
+            if (!awaited.contains(key)) awaited[key] = token.still - 1;
     }
     return awaited;
 }

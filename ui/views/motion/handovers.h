@@ -32,6 +32,8 @@ private:
         QString result;
         HitTarget target;  ///< of the result
         bool endsInEvent = false;
+        std::size_t readyAt = 0;     ///< Its origin is in the picture from this still on.
+        QStringList followers = {};  ///< These things change because of the result, so they wait for it.
     };
     void add(const Handover& handover, const ShapeGroup& result, std::span<const Still> stills, std::size_t still);
 

@@ -46,6 +46,21 @@ bool hasOtherRoute(const ShapeGroup& before, const ShapeGroup& after, double em)
            isFar(before.route.last(), after.route.last());
 }
 
+/// A tick that becomes a labeled cell would push back the cells behind it.
+bool growsInQueue(const ShapeGroup& before, const ShapeGroup& after, double em) {
+    return after.queue != 0 && (bodyOf(before).width() < em) != (bodyOf(after).width() < em);
+}
+
+/// A cell that fades in at its last place would stand still while the others move, so it starts a little before it.
+ShapeGroup withRunUp(ShapeGroup message, double em) {
+    if (message.queue == 0 || message.route.isEmpty()) return message;
+    const QPolygonF route = message.route;
+    const double passed = passedOfRoute(message);
+    message.translate(pointAlong(route, std::max(0.0, passed - 0.15 * em)) - pointAlong(route, passed));
+    message.route = route;
+    return message;
+}
+
 /// A request must not set out from a place that its client has yet to reach.
 bool movesFar(ClientId client, const Still& before, const Still& after) {
     const HitTarget card{.kind = HitKind::Client, .client = client};
@@ -96,8 +111,9 @@ Journeys::Journeys(std::span<const Still> stills, const Trace& trace, const Hand
             std::vector<Sighting>& own =
                 sightings[{thing.target.event, thing.target.sequence, keys::paneOf(thing.key)}];
             const bool isLast = i + 1 == stills.size();
-            if (!own.empty() && (hasOtherRoute(*own.back().atLast, thing, em) ||
-                                 (isLast && isPutBack(*own.back().atFirst, thing, em)))) {
+            if (!own.empty() &&
+                (hasOtherRoute(*own.back().atLast, thing, em) || growsInQueue(*own.back().atLast, thing, em) ||
+                 (isLast && isPutBack(*own.back().atFirst, thing, em)))) {
                 own.back().isReplaced = true;
             }
             if (own.empty() || own.back().isReplaced) own.push_back({i, i, &thing, nullptr, own.empty()});
@@ -136,7 +152,8 @@ void Journeys::add(const Sighting& seen, const Input& in) {
     const bool isJustSent =
         sent && seen.first > 0 && seen.isFirst &&
         (in.isStep ? sent->id >= in.stills[seen.first - 1].events() : sent->time == first.view().now);
-    const FlightEnd from = isJustSent ? originOf(seen, *sent, in) : FlightEnd{FlightEnd::Kind::Place, seen.atFirst};
+    const ShapeGroup atStart = seen.isFirst ? *seen.atFirst : withRunUp(*seen.atFirst, first.em());
+    const FlightEnd from = isJustSent ? originOf(seen, *sent, in) : FlightEnd{FlightEnd::Kind::Place, &atStart};
 
     const auto found = in.ends.find(message.target.sequence);
     const Event* end = found == in.ends.end() || !sent || seen.isReplaced ? nullptr : found->second;

@@ -57,7 +57,8 @@ std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const T
         case EventKind::TxnApplied:
             return Handover{.origins = {entryAnchor(e.actor, write.zxid()), cardAnchor(e.actor)},
                             .way = BelowRow,
-                            .resultsLike = {HitKind::Value, e.actor.server()}};
+                            .resultsLike = {HitKind::Value, e.actor.server()},
+                            .write = write.zxid()};
         case EventKind::VoteChanged:
             if (!arrival || arrival->actor != e.actor || fields::Vote{e}.candidate() == e.actor.server())
                 return std::nullopt;

@@ -38,6 +38,8 @@ struct Handover {
     HitTarget resultsLike = {};
     /// The event is the token's arrival, and not its departure.
     bool endsInEvent = false;
+    /// A picture that follows another write leaves the token out.
+    Zxid write = {};
 };
 
 /// What came before a command among these events was only its preparation, and is left out.

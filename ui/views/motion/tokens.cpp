@@ -73,7 +73,8 @@ ShapeGroup valueTagOf(const ShapeGroup& entry, const ShapeGroup& value, double e
     tag.shapes.front().strokeWidth = 0.14 * em;
     tag.shapes.push_back(words);
     const QRectF from = bodyOf(entry);
-    const double y = from.bottom() + 0.45 * em;
+    // Below a high entry, the tag would seem to pass through the next server's row.
+    const double y = from.bottom() + (from.height() > 4 * em ? -0.6 : 0.45) * em;
     tag.route = {{from.center().x(), y}, {tag.bounds.center().x(), y}, tag.bounds.center()};
     return tag;
 }

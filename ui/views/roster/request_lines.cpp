@@ -88,7 +88,7 @@ QString wordsWithServer(const ViewInput& in, const PacketView& packet) {
     const bool isToServer = packet.to.isServer();
     const QString server = serverWord((isToServer ? packet.to : packet.from).server(), ids);
     if (!isToServer && packet.type == MessageType::Disconnect) return ViewText::tr("close from %1").arg(server);
-    const QString form = isToServer ? ViewText::tr("%1 to %2") : ViewText::tr("%1 from %2");
+    const QString form = isToServer ? ViewText::tr("%1 to %2") : ViewText::tr("%1 in flight from %2");
     // A Chinese name takes no space before it. Any other must not be capitalized like the start of a sentence.
     const bool isChinese = !name.isEmpty() && name.front().script() == QChar::Script_Han;
     return isChinese ? sentenceWith(form, {name, server}) : form.arg(name, server);
@@ -145,7 +145,9 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
                     last.call + QLatin1Char('\n') + last.outcome);
     canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, ofCall);
     canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
-    if (in.isPlain()) return words.width() + 1;
+    // Once the reply is in, the way says nothing new, unless it was a local read.
+    const bool isAnswered = !last.isOpen && client.answer.error != ErrorCode::ConnectionLoss;
+    if (in.isPlain() || (isAnswered && !way.wasRead)) return words.width() + 1;
     const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
     const double used =
         canvas.text(line.adjusted(words.width() + 1, 0, 0, 0), {full, brief, {}}, softType(canvas, size));

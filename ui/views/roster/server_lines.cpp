@@ -227,8 +227,8 @@ double drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& serv
     if (isOpen) {  // the warning stays even where the value has no room
         type = {TextSize::Small, FontRole::Body, Qt::AlignLeft, canvas.color(Ink::DownText)};
         words = joinedByDot(value, uncommittedWords(server));
-        for (const QString& shorter :
-             {joinedByDot(value, ViewText::tr("not committed")), ViewText::tr("not committed")})
+        for (const QString& shorter : {joinedByDot(value, ViewText::tr("not committed")),
+                                       ViewText::tr("%1: not committed").arg(name), ViewText::tr("not committed")})
             if (canvas.widthOf(words, type) > line.width()) words = shorter;
     }
     if (canvas.widthOf(words, type) > line.width()) type.size = TextSize::Small;

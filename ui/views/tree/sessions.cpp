@@ -102,8 +102,11 @@ void drawSessionCall(Canvas& canvas, const ViewInput& in, const ClientView& clie
         canvas.text(line, {sent.arg(call), sent.arg(verbOfCall(call)), {}}, {TextSize::Body, FontRole::Strong});
         return;
     }
-    if (const QString type = newestNotificationOf(in, client); !type.isEmpty())
-        if (canvas.text(line, {ViewText::tr("notified: %1").arg(type), type, {}}) > 0) return;
+    if (const QString type = newestNotificationOf(in, client); !type.isEmpty()) {
+        if (canvas.text(line, {ViewText::tr("notified: %1").arg(type), type, {}}) == 0)
+            canvas.userText(line.adjusted(-0.3, 0, 0.5, 0), type, {TextSize::Small});
+        return;
+    }
     const auto [call, result] = lastReplyWords(in, client);
     const QString end = QStringLiteral(" → ") + result;
     if (canvas.text(line, {call + end, verbOfCall(call) + end, {}}) == 0) canvas.userText(line, result);

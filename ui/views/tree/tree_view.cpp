@@ -128,11 +128,19 @@ std::vector<TreeNotification> notificationsFor(const Canvas& canvas, const ViewI
     return notifications;
 }
 
-void drawNotificationWay(Canvas& canvas, const TreeNotification& notification) {
+void drawNotificationWay(Canvas& canvas, const ViewInput& in, const TreeNotification& notification) {
     const QColor& color = canvas.color(Ink::Looking);
-    canvas.begin(keyOf("notification way", notification.card->client->id.value));
+    canvas.begin(keys::notificationWay(notification.card->client->id));
     canvas.line(notification.way, color, notification.packet->held ? Edge::Dashed : Edge::Normal);
     canvas.arrow(notification.way.back(), notification.card->socketPort(), color);
+    if (!notification.text.isEmpty() || notification.way.size() < 3) return;
+    // A token that has no room for its name gets it below its way.
+    const QString name = shownEventWord(in, notification.packet->watchEvent);
+    const Type type{TextSize::Body, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::LookingText)};
+    const QRectF way = notification.way.boundingRect();
+    const QRectF label(way.left(), way.bottom() + 0.95, canvas.widthOf(name, type) + 0.1, 1.4);
+    if (label.right() < way.right() && label.bottom() < canvas.size().height() - 2 && canvas.isBlank(label))
+        canvas.text(label, {name}, type);
 }
 
 void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotification& notification) {
@@ -298,7 +306,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     }
     drawEphemeralTies(canvas, tree, column);
     const std::vector<TreeNotification> notifications = notificationsFor(canvas, in, tree, column);
-    for (const TreeNotification& notification : notifications) drawNotificationWay(canvas, notification);
+    for (const TreeNotification& notification : notifications) drawNotificationWay(canvas, in, notification);
     drawZnodes(canvas, in, *shown, tree, writes);
     drawSessions(canvas, in, shown, column);
     for (const TreeNotification& notification : notifications) drawNotification(canvas, in, notification);

@@ -215,7 +215,7 @@ void drawZnodeFold(Canvas& canvas, const ViewInput& in, const OutlineItem& item,
     const bool isOpen = !item.children.empty();
     if (item.toggle.empty() || (isOpen && !in.hasButtons() && !in.cluster.isReal())) return;
     const double radius = box.height() < 1.5 ? 0.5 : 0.6;
-    const QPointF center(box.right(), box.center().y()), across(radius / 2, 0), down(0, radius / 2);
+    const QPointF center(box.right() + 0.2, box.center().y()), across(radius / 2, 0), down(0, radius / 2);
     canvas.begin(keyOf("fold", item.path), {.kind = HitKind::Toggle, .path = item.toggle},
                  {center - QPointF(radius, radius), QSizeF(2, 2) * radius});
     canvas.describe((isOpen ? ViewText::tr("Collapse %1") : ViewText::tr("Expand %1")).arg(znodeLabel(item.path)));

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A leader's panel in the Writes view: a column for each write, in which every ACK lands in its sender's row.
+#include <ranges>
 #include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
+#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/session_time.h"
@@ -12,15 +14,16 @@
 namespace zab {
 namespace {
 
+constexpr double kWideColumn = 7.6, kNarrowColumn = 2.9, kNarrowestSlot = 1.05;
+
 struct AckCountWords {
     QString full, brief;
-    QString terse = brief;  ///< This and the next lie between the two.
-    QString needs = brief;
+    QString terse = brief;  ///< This lies between the two.
 };
 
 /// During a reconfig, both server lists need their quorum.
 AckCountWords ackCountWords(const AckCounter& counter, const ClusterView& view, const ServerView& leader,
-                            bool isRefused) {
+                            bool isRefused, bool hasSlots) {
     const ProposalView& proposal = counter.proposal;
     if (counter.isCommitted && isRefused) return {ViewText::tr("refused"), ViewText::tr("refused")};
     if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
@@ -34,17 +37,18 @@ AckCountWords ackCountWords(const AckCounter& counter, const ClusterView& view, 
     }
     if (const auto terms = quorumWordsOf(view, leader, proposal.acks)) return {terms->count, terms->brief};
     const int count = static_cast<int>(proposal.acks.size()), needed = leader.needed;
-    return {ViewText::tr("has %1, needs %2").arg(count).arg(needed), acksAgainstQuorum({count, needed}),
-            ViewText::tr("%1, needs %2").arg(count).arg(needed), ViewText::tr("needs %1", "ACKs").arg(needed)};
+    return {ViewText::tr("has %1, needs %2").arg(count).arg(needed),
+            hasSlots ? QString() : acksAgainstQuorum({count, needed}),
+            ViewText::tr("%1, needs %2").arg(count).arg(needed)};
 }
 
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
-                     const QRectF& head) {
+                     const QRectF& head, bool hasSlots) {
     const ProposalView& proposal = counter.proposal;
     const QString zxid = shownWriteName(in, proposal.zxid);
     const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = isRefusedWrite(leader, proposal.zxid);
-    const auto [count, brief, terse, needs] = ackCountWords(counter, in.cluster, leader, isRefused);
+    const auto [count, brief, terse] = ackCountWords(counter, in.cluster, leader, isRefused, hasSlots);
     canvas.begin(keys::proposal(leader.id, proposal.zxid),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
@@ -52,6 +56,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     Tone tone = canvas.plain();
     const bool isFocus = focusedZxid(in, leader.id) == proposal.zxid;
     tone.edge = canvas.color(isFocus ? Ink::Leading : Ink::Line);
+    if (proposal.zxid == in.followed) tone.fill = canvas.color(Ink::Highlight);
     if (isRefused) tone = canvas.tinted(Ink::Down);
     canvas.box(head, tone, isFocus ? Edge::Bold : Edge::Thin, 0.4);
     const Type name{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
@@ -60,7 +65,9 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     if (counter.isCommitted && isRefused) verdict.color = canvas.color(Ink::DownText);
     const QRectF room = head.adjusted(0.1, 0, -0.1, 0);
     if (head.height() < 2) {
-        if (canvas.text(room, {ViewText::tr("%1: %2").arg(zxid, brief), {}}, verdict) == 0)
+        const QString pattern = ViewText::tr("%1: %2");
+        if (canvas.text(room, {pattern.arg(zxid, terse), brief.isEmpty() ? zxid : pattern.arg(zxid, brief), {}},
+                        verdict) == 0)
             canvas.userText(room, zxid, verdict);
         return;
     }
@@ -69,12 +76,13 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
         write = writeWord(*entry).replace(QLatin1String("setData"), QLatin1String("set"));
         op = entry->path.empty() ? QString() : write.section(u' ', 0, 0).section(u'(', 0, 0);
         if (entry->op == OpCode::CreateSession) op = ViewText::tr("session");
+        if (proposal.zxid == in.followed && followedWriteName(in) != zxid) write = op = followedWriteName(in);
         if (isRefused && !counter.isCommitted) op = ViewText::tr("refused");
     }
     const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };
     if (canvas.text(lineOf(room, 0.08, 1.05), {after(write), after(op), zxid, {}}, name) == 0)
         canvas.userText(lineOf(room, 0.08, 1.05), zxid, name);
-    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, needs, brief, {}}, verdict);
+    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, brief, {}}, verdict);
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.
@@ -84,18 +92,51 @@ int hiddenWrites(const ServerView& leader, int listed) {
     return listed + static_cast<int>(std::max<std::int64_t>(0, unlisted));
 }
 
-void drawPanelWithArm(Canvas& canvas, const Roster& roster, const ServerView& leader, const QRectF& panel,
-                      double armLeft) {
-    const Tone tone = toneOf(canvas, leader);
+/// With two leaders, each panel keeps to the rows of its side, so that no queue runs through the other leader.
+void drawPanelWithArm(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView& leader,
+                      const QRectF& panel, double armLeft, const std::vector<ServerId>& skipped) {
+    const bool isPowerless = leader.life == ServerLife::Up && !leader.reachesQuorum && !isQuestionOpen(in);
+    const Tone tone = isPowerless ? canvas.tinted(Ink::TextSoft) : toneOf(canvas, leader);
     canvas.begin(keyOf("leader panel", leader.id.value), {}, panel);
     canvas.backdrop();
-    canvas.box(panel, tone);
+    if (skipped.empty()) canvas.box(panel, tone);
+    else canvas.box({panel.topLeft(), QPointF(panel.right(), roster.lanes.top() - 0.1)}, tone);
+    for (const ServerRow& own : roster.servers)
+        if (!skipped.empty() && std::ranges::count(skipped, own.server->id) == 0)
+            canvas.box({panel.left(), own.lane.top(), panel.width(), own.lane.height()}, tone);
     const ServerRow* row = roster.rowOf(leader.id);
     if (!row) return;
     const double height = row->lane.height(), top = row->lane.center().y() - height / 2;
     canvas.box({armLeft, top, panel.left() - armLeft + 0.6, height}, {tone.fill, {}, {}, tone.stripes}, Edge::Thin, 0);
     for (const double y : {top, top + height})  // In the last row, the arm takes the place of the panel's corner.
         canvas.line({{armLeft, y}, {panel.left() + (y > panel.bottom() - 0.1 ? 0.7 : 0), y}}, tone.edge);
+}
+
+/// Draws a slot for each ACK that the write needs. They fill in turn.
+void drawQuorumSlots(Canvas& canvas, const ServerView& leader, const ProposalView& proposal, const QRectF& line) {
+    const double pitch = line.width() / leader.needed, radius = pitch / 2 - 0.08;
+    canvas.begin(keyOf("quorum slots", leader.id.value), {}, line);
+    for (const int slot : std::views::iota(0, leader.needed)) {
+        const QPointF center(line.left() + pitch * (slot + 0.5), line.center().y());
+        if (slot < std::ssize(proposal.acks)) drawAckCheck(canvas, center, radius, false);
+        else canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), {}});
+    }
+}
+
+/// Returns the write whose ACKs the slots count, or nullptr if they cannot show its quorum or must not give it away.
+const AckCounter* counterOfSlots(const ViewInput& in, const ServerView& leader, std::span<const AckCounter> counters,
+                                 const QRectF& title) {
+    constexpr double kForName = 2.4;
+    // The title of an old or a frozen leader says so, which matters more.
+    if (leader.isReplaced || leader.life == ServerLife::Frozen) return nullptr;
+    if (counters.empty() || in.isPlain() || isQuestionOpen(in) || quorumWordsOf(in.cluster, leader) ||
+        title.width() < kForName + kNarrowestSlot * leader.needed)
+        return nullptr;
+    const auto open = std::ranges::find(counters, false, &AckCounter::isCommitted);
+    const AckCounter& counter = counters.front().proposal.zxid == in.followed ? counters.front()
+                                : open == counters.end()                      ? counters.back()
+                                                                              : *open;
+    return counter.proposal.lists.size() == 2 ? nullptr : &counter;
 }
 
 void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& leader, int hidden, const QRectF& line) {
@@ -107,14 +148,22 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     double used = canvas.text(line, {title.arg(id), id, {}}, type);
     if (used == 0) used = canvas.userText(line, id, type);
     // A question may ask for that very number.
-    const bool tellsQuorum = !in.isPlain() && !isQuestionOpen(in);
-    const std::optional<QuorumWords> terms = quorumWordsOf(in.cluster, leader);
-    const QString quorum = terms ? terms->needs : ViewText::tr("needs %n ACKs", nullptr, leader.needed);
+    const std::optional<QuorumWords> terms =
+        in.isPlain() || isQuestionOpen(in) ? std::nullopt : quorumWordsOf(in.cluster, leader);
     const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
     const QRectF rest = line.adjusted(used + 0.5, 0.1, 0, 0);
     const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};
-    if (hidden > 0) canvas.text(rest, {more, tellsQuorum ? quorum : plus, plus, {}}, small);
-    else if (tellsQuorum) canvas.text(rest, {quorum, {}}, small);
+    if (hidden > 0) canvas.text(rest, {more, plus, {}}, small);
+    else if (terms) canvas.text(rest, {terms->needs, {}}, small);
+}
+
+/// Columns get narrower before an open write is hidden.
+std::size_t columnsOfPanel(const ViewInput& in, const ServerView& leader, double width) {
+    const auto fitting = [](double room, double each) { return static_cast<std::size_t>(std::max(0.0, room / each)); };
+    if (in.followed != Zxid()) return 1 + fitting(width - kWideColumn, kNarrowColumn);
+    const std::size_t usual = std::max<std::size_t>(1, fitting(width, width >= 17.5 || in.isPlain() ? 6.6 : 4.6));
+    if (in.isPlain()) return usual;
+    return std::max(usual, std::min(leader.outstanding.size(), fitting(width, kNarrowColumn)));
 }
 
 }  // namespace
@@ -131,34 +180,43 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
             canvas.paragraph(note, ViewText::tr("Nothing can be written until a leader is elected."), softType(canvas));
         return;
     }
-    drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
+    drawPanelWithArm(canvas, in, roster, *leader, panel, armLeft, skipped);
     if (!in.shows(Detail::Acks)) return drawLeaderTitle(canvas, in, *leader, 0, title);
-    const double least = panel.width() >= 18 || in.isPlain() ? 6.6 : 4.6, inside = panel.width() - 0.5;
-    const auto columns = static_cast<std::size_t>(std::max(1.0, inside / least));
+    const double inside = panel.width() - 0.5;
+    const std::size_t columns = columnsOfPanel(in, *leader, inside);
     std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
     std::erase_if(counters, [&in](const AckCounter& one) { return shownWriteName(in, one.proposal.zxid).isEmpty(); });
     const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0, title);
+    const AckCounter* ofSlots = counterOfSlots(in, *leader, counters, title);
+    const double forName = in.followed == Zxid() ? 7.2 : 4.2, needed = leader->needed;
+    const double forSlots =
+        ofSlots ? std::min(title.height() * needed, std::max(title.width() - forName, kNarrowestSlot * needed)) : 0;
+    drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0,
+                    title.adjusted(0, 0, -forSlots - (ofSlots ? 0.3 : 0), 0));
+    if (ofSlots) drawQuorumSlots(canvas, *leader, ofSlots->proposal, title.adjusted(title.width() - forSlots, 0, 0, 0));
     if (counters.empty() && !in.isPlain() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
         canvas.paragraph(note,
                          in.cluster.clients.empty() && leader->canCommit
                              ? ViewText::tr("Click Write to watch the ACKs come in.")
                              : ViewText::tr("No write is waiting for ACKs."),
                          {TextSize::Small});
-    QRectF head(panel.left() + 0.35, roster.columnHeads.top(), inside / static_cast<double>(columns) - 0.2,
-                roster.columnHeads.height());
-    // The newest write is nearest to the queues, so its messages pass no other column.
-    std::ranges::reverse(counters);
+    // The newest write is nearest to the queues, so its messages pass no other column. The followed one stays put.
+    const bool follows = !counters.empty() && counters.front().proposal.zxid == in.followed;
+    const double first = follows && columns > 1 ? kWideColumn : inside / static_cast<double>(columns);
+    const double pitch = follows && columns > 1 ? (inside - first) / static_cast<double>(columns - 1) : first;
+    double right = panel.left() + 0.35 + (follows ? inside : pitch * static_cast<double>(counters.size()));
     for (const AckCounter& counter : counters) {
-        drawCounterHead(canvas, in, *leader, counter, head);
+        const double width = &counter == counters.data() ? first : pitch;
+        right -= width;
+        const QRectF head(right, roster.columnHeads.top(), width - 0.2, roster.columnHeads.height());
+        drawCounterHead(canvas, in, *leader, counter, head, ofSlots != nullptr);
         for (const ServerRow& row : roster.servers) {
             const ServerId voter = row.server->id;
             if (std::ranges::count(leader->counts, voter) == 0 || std::ranges::count(skipped, voter) > 0) continue;
             drawAckLamp(canvas, in, *leader, counter, voter, {head.center().x(), row.lane.center().y()},
                         std::min(1.05, row.lane.height() * 0.44));
         }
-        head.translate(head.width() + 0.2, 0);
     }
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Draws a leader's connection to one learner: the FIFO queue to the learner, and the messages coming back.
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/writes/writes_facts.h"
@@ -27,6 +28,17 @@ QueueRow queueRowOf(const QRectF& area) {
     const double back = area.height() >= 4.5 ? 1.5 : 1.2, pipe = std::min(3.4, area.height() - back - 0.08);
     const double top = (area.height() - pipe - back - 0.08) / 2;
     return {lineOf(inside, top, pipe), lineOf(inside, top + pipe + 0.08, back).adjusted(0, 0, -0.9, 0)};
+}
+
+/// A message belongs to the connection on which it was sent, so one from before the last election is in no lane.
+std::vector<const PacketView*> messagesOfConnection(const ViewInput& in, ServerId leader, ServerId from, ServerId to) {
+    std::vector<const PacketView*> messages = messagesBetween(in, from, to);
+    if (messages.empty()) return messages;
+    const Event* elected = in.trace.newest({{EventKind::LeaderElected}, from});
+    if (!elected) return messages;
+    if (fields::Vote{*elected}.candidate() != leader) return {};
+    std::erase_if(messages, [elected](const PacketView* packet) { return packet->event < elected->id; });
+    return messages;
 }
 
 /// The PacketLost events since the step began.
@@ -101,8 +113,8 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
     const QueueRow row = queueRowOf(area);
     if (!link) return drawNoConnection(canvas, in, row.pipe, learner, leader.id);
     const double y = row.pipe.center().y(), backY = row.back.center().y();
-    const std::vector<const PacketView*> out = messagesBetween(in, leader.id, learner.id);
-    const std::vector<const PacketView*> returning = messagesBetween(in, learner.id, leader.id);
+    const std::vector<const PacketView*> out = messagesOfConnection(in, leader.id, leader.id, learner.id);
+    const std::vector<const PacketView*> returning = messagesOfConnection(in, leader.id, learner.id, leader.id);
     const bool isOpen = std::ranges::count(leader.synced, learner.id) > 0 || !out.empty() || !returning.empty() ||
                         (isRunning(learner) && learner.leader == leader.id && learner.state != ServerState::Looking);
     const bool hasPipe = in.shows(Detail::Queues);

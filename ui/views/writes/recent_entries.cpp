@@ -2,6 +2,7 @@
 // The end of each server's log, as the Writes view shows it.
 #include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
+#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/roster/server_lines.h"
@@ -22,6 +23,10 @@ struct LogWindow {
     std::vector<Zxid> zxids;
     double pitch = 0;
     bool hidesEarlier = false;
+
+    double leftOf(std::vector<Zxid>::const_iterator column) const {
+        return (hidesEarlier ? kEarlierEntriesWidth : 0) + pitch * static_cast<double>(column - zxids.begin());
+    }
 };
 
 bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
@@ -54,16 +59,15 @@ void drawEntriesInSnapshot(Canvas& canvas, const ViewInput& in, const ServerView
     }
 }
 
-/// The view is about the way of the COMMITs, so an entry waits for its own before it fills. A cut may hold that for
-/// good, and then the entry has the same look as in the other views.
-bool awaitsCommit(const ViewInput& in, ServerId server, const LogCell& entry) {
-    return entry.committed && entry.look < LogLook::Committed &&
-           std::ranges::any_of(
-               in.cluster.packets,
-               [&](const PacketView& packet) {
-                   return packet.type == MessageType::Commit && packet.to == ActorId(server) &&
-                          packet.zxid == entry.zxid && !packet.held;
-               });
+/// The entries to the left of the line are committed in the ensemble, whatever this server knows.
+void drawCommitLine(Canvas& canvas, const ViewInput& in, ServerId server, const LogWindow& window, const QRectF& line) {
+    const auto newest = std::ranges::find(window.zxids, in.cluster.committed);
+    if (in.isPlain() || newest == window.zxids.end()) return;
+    const double x = line.left() + window.leftOf(std::next(newest)) - 0.15;
+    const QRectF bounds(x - 0.1, line.top() - 0.25, 0.2, line.height() + 0.5);
+    canvas.begin(keyOf("commit line", server.value), {}, bounds);
+    canvas.backdrop();
+    canvas.line({{x, bounds.top()}, {x, bounds.bottom()}}, canvas.color(Ink::Commit));
 }
 
 void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
@@ -97,9 +101,10 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     const auto later =
         std::ranges::count_if(server.log, [&](const LogCell& e) { return e.zxid > window.zxids.back(); });
     if (later > 0)
-        canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()) - 0.15, 0, 0.5, 0),
+        canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()), 0, 0.65, 0),
                     {QStringLiteral("+%1").arg(later), QStringLiteral("…"), {}}, softType(canvas));
     drawEntriesInSnapshot(canvas, in, server, window, cells);
+    drawCommitLine(canvas, in, server.id, window, line);
     for (const LogCell& entry : server.log) {
         const bool isZxidReusedLater = entryAt(server.log, entry.zxid) != &entry;
         if (!isShown(entry) || isZxidReusedLater) continue;
@@ -107,7 +112,6 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
         // A COMMIT can overtake a slow disk. Here the disks count, and the tree shows what is applied.
         LogCell shown = entry;
         if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
-        shown.committed = entry.committed && !awaitsCommit(in, server.id, entry);
         drawLogEntry(canvas, in, server.id, shown,
                      {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()});
         if (!isLeading(server) && entry.zxid == focusedZxid(in, server.id)) canvas.focus();
@@ -138,16 +142,32 @@ LogWindow windowOfPaths(const Canvas& canvas, const ViewInput& in, double width)
 
 LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, double width) {
     constexpr std::size_t kMostColumns = 12;
-    LogWindow window{{}, width >= 12 ? 3.5 : 2.8};
+    LogWindow window{{}, width >= 16 ? 3.5 : 2.8};
     const auto candidates = std::clamp<std::size_t>(static_cast<std::size_t>(width / window.pitch), 6, kMostColumns);
     if (!in.shows(Detail::Zxids)) return windowOfPaths(canvas, in, width);
-    for (const Zxid zxid : logColumns(in.cluster, leader, candidates))
+    for (const Zxid zxid : logColumns(in, leader, candidates))
         window.pitch =
-            std::max(window.pitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);
+            std::max(window.pitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.7);
     const double room = std::max(0.0, width - kEarlierEntriesWidth - kLaterEntriesWidth + 0.3);
-    window.zxids = logColumns(in.cluster, leader, std::min(candidates, static_cast<std::size_t>(room / window.pitch)));
+    window.zxids = logColumns(in, leader, std::min(candidates, static_cast<std::size_t>(room / window.pitch)));
     window.hidesEarlier = !window.zxids.empty() && window.zxids.front() != Zxid::make(1, 1);
     return window;
+}
+
+/// The band behind the followed write ties its entries to the name that its messages carry.
+void drawFollowedColumn(Canvas& canvas, const ViewInput& in, const Roster& roster, const LogWindow& window) {
+    const auto followed = std::ranges::find(window.zxids, in.followed);
+    if (followed == window.zxids.end()) return;
+    const double left = roster.lanes.left() + window.leftOf(followed) - 0.15;
+    const bool isBesideHeading = left - roster.lanes.left() > canvas.widthOf(ViewText::tr("Log"), softType(canvas));
+    const QRectF column(QPointF(left, roster.lanes.top() - (isBesideHeading ? 1.4 : 0)),
+                        QPointF(left + window.pitch, roster.lanes.bottom()));
+    canvas.begin(keys::followed(in.followed), {}, column);
+    canvas.backdrop();
+    canvas.box(column, {canvas.color(Ink::Highlight), {}, canvas.color(Ink::Text)}, Edge::Thin, 0.4);
+    if (!isBesideHeading) return;
+    canvas.text({column.topLeft(), QPointF(column.right(), roster.lanes.top())}, {followedWriteName(in), {}},
+                {TextSize::Body, FontRole::Strong, Qt::AlignHCenter});
 }
 
 }  // namespace
@@ -156,6 +176,7 @@ void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster
                        double width) {
     constexpr double kValueLine = 1.2;
     const LogWindow window = logWindowOf(canvas, in, leader, width);
+    drawFollowedColumn(canvas, in, roster, window);
     for (const ServerRow& row : roster.servers) {
         QRectF room(row.lane.topLeft(), QSizeF(width, row.lane.height()));
         // A stale value is the point of many experiments, so it stays even if trouble has taken its line on the card.

@@ -14,8 +14,8 @@ const ServerView* leaderOfWrites(const ViewInput& in);
 /// Another server that is LEADING; nullptr if there is none.
 const ServerView* secondLeaderOf(const ViewInput& in, const ServerView* main);
 
-/// Returns up to `most` zxids, which are the columns that all logs share. Like the ACK counters, they include the last
-/// commit.
-std::vector<Zxid> logColumns(const ClusterView& cluster, const ServerView* leader, std::size_t most);
+/// Returns up to `most` zxids, which are the columns that all logs share. Like the ACK counters, they include the
+/// followed write, or else the last commit.
+std::vector<Zxid> logColumns(const ViewInput& in, const ServerView* leader, std::size_t most);
 
 }  // namespace zab

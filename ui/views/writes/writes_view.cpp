@@ -24,6 +24,8 @@ WritesLayout writesLayoutOf(const ViewInput& in, const Roster& roster, bool hasL
     double panel = width >= 54 ? 21 + spare * 0.25 : std::max(9.8, width * 0.27);
     // Beside the tree of the All view, there must be room for three proposals and for two cells of a queue.
     if (roster.isShared() && width >= 44 && width < 60) layout.logWidth = width >= 48 ? 12.9 : 9.4, panel = 14.4;
+    // Under traffic, a queue has one large cell at a time, so three entries of each log get room first.
+    if (in.cluster.traffic.isOn && width >= 32 && width < 54) layout.logWidth = std::max(layout.logWidth, 12.6);
     double second = width >= 54 ? 9.4 : 5.2;
     if (hasSecond) panel = width >= 54 ? 11 : 5.8;
     if (in.isPlain()) {
@@ -74,13 +76,11 @@ void drawWritesLanes(Canvas& canvas, const ViewInput& in, const Roster& roster) 
         return second && isRunning(server) && server.state != ServerState::Looking && server.leader == second->id;
     };
     drawWritesHeads(canvas, in, roster, layout, {second, leader});
-    if (second) {
-        std::vector<ServerId> others;
-        for (const ServerView& server : in.cluster.servers)
-            if (!isWithSecond(server)) others.push_back(server.id);
-        drawLeaderPanel(canvas, in, roster, second, layout.secondPanel, armLeft, others);
-    }
-    drawLeaderPanel(canvas, in, roster, leader, layout.panel, armLeft, {});
+    std::vector<ServerId> ofFirst, ofSecond;
+    for (const ServerView& server : in.cluster.servers)
+        (isWithSecond(server) ? ofSecond : ofFirst).push_back(server.id);
+    if (second) drawLeaderPanel(canvas, in, roster, second, layout.secondPanel, armLeft, ofFirst);
+    drawLeaderPanel(canvas, in, roster, leader, layout.panel, armLeft, ofSecond);
     const std::vector<PingPulse> pulses = pingPulsesOf(in);
     for (const ServerRow& row : roster.servers) {
         const ServerView* own = isWithSecond(*row.server) ? second : leader;
@@ -104,8 +104,8 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     if (in.isPlain() || std::ranges::all_of(in.cluster.servers, hasNoLog)) return;
     QRectF footer = roster.footer;
     canvas.begin({});
-    if (footer.width() >= 44 && !runsStandalone(in.cluster))
-        footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 44, 0, 0, 0)) + 1);
+    if (footer.width() >= 50 && !runsStandalone(in.cluster))
+        footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 50, 0, 0, 0)) + 1);
     drawLogLegend(canvas, in, footer);
 }
 

@@ -2,6 +2,7 @@
 // One caption for a whole step: several servers or clients that did the same thing are named together.
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "ui/words/narration/deciding_comparison.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/rule_words.h"
 #include "ui/words/text/command_words.h"
@@ -87,23 +88,20 @@ QString StepText::ofNotice() const {
 // The field that decides is the last one that any server had to look at.
 QString StepText::ofComparison() const {
     const fields::Vote vote{m_event};
-    const auto hasDecided = [&](RuleId rule) {
-        return newest(m_step.first, [&](const Event& e) {
-            return e.rule == rule && fields::VoteOrder{e}.winner() == vote.candidate();
-        });
-    };
+    const Event* deciding = decidingComparison(m_step, m_trace);
+    const auto hasDecided = [deciding](RuleId rule) { return deciding && deciding->rule == rule; };
     // One server may switch on a single vote, while the picture shows better candidates that it has not heard of.
     if (isOfOne() && hasDecided(RuleId::VoteHigherIdWins))
         return say(tr("%1 switched to %2, the best candidate it has seen: same history, larger id."), m_who,
                    m_candidate);
-    if (hasDecided(RuleId::WithoutVoteOrder))
+    if (comparisonWonBy(RuleId::WithoutVoteOrder, m_step, m_trace))
         return say(tr("%2 has the largest id, and only ids count here, so %1 switched to %2."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
         return say(tr("%1 switched to %2: newest history so far, then largest id."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
         return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2."),
                    m_who, m_candidate, zxid(vote.zxid()));
-    if (hasDecided(RuleId::VoteNewerZxidWins) && hasDecided(RuleId::VoteHigherEpochWins))
+    if (hasDecided(RuleId::VoteNewerZxidWins) && comparisonWonBy(RuleId::VoteHigherEpochWins, m_step, m_trace))
         return say(tr("%2 has the newest history so far, by epoch and then by zxid, so %1 switched to %2."), m_who,
                    m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins))

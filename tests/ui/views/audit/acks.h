@@ -38,7 +38,9 @@ inline void auditProposal(const Picture& p, const Item& head) {
         const Event* late = p.trace.newest({{EventKind::Decided, EventKind::Ignored}, leader.id}, [&](const Event& e) {
             return e.rule == RuleId::AckAlreadyCommitted && e.peer == ActorId(voter) && fields::Write{e}.zxid() == zxid;
         });
-        lamp.equal<"a late ACK is a hollow check">(lamp.hasIcon("check"), late != nullptr, late != nullptr);
+        lamp.equal<"a late ACK is a gray dot">(Picture::hasInk(lamp.shapes.at(0).fill, Ink::TextSoft), late != nullptr,
+                                               late != nullptr);
+        lamp.holds<"only a counted ACK is a check">(!lamp.hasIcon("check"), late != nullptr);
     }
     for (const ServerView& s : p.cluster.servers)
         if (has(leader.counts, s.id) && p.card(s.id)) due << spell(s.id);
@@ -47,10 +49,8 @@ inline void auditProposal(const Picture& p, const Item& head) {
     if (!open) return;
     head.reads<"a proposal counts its ACKs against the quorum">(
         R"((?:^|: )(?:has )?(\d+), needs (\d+))", spell(open->acks.size(), leader.needed), !open->acks.empty());
-    head.reads<"a narrow proposal says how many ACKs it needs">(R"(^needs (\d+))", leader.needed);
-    if (open->lists.size() != 2)
-        head.reads<"the narrowest proposal compares its ACKs with the quorum">(
-            R"((?:^|: )(\d+)(?:<|≥)(\d+))", spell(open->acks.size(), leader.needed), !open->acks.empty());
+    if (open->lists.size() != 2 && p.one("quorum slots", leader.id.value))
+        head.holds<"a majority has no second wording beside its slots">(!head.says("(<|≥)"));
     if (open->lists.size() != 2) return;
     const auto [old, oldNeeded] = open->lists[0];
     const auto [next, nextNeeded] = open->lists[1];
@@ -70,6 +70,22 @@ inline void auditLeadersCount(const Picture& p) {
             count.reads<"a plain count has the ACKs of the open write">(
                 R"((\d+) of (\d+))", spell(leader.outstanding[0].acks.size(), leader.voters));
     }
+}
+
+/// The slots count the followed write, or else the oldest open one, or else the last commit.
+inline void auditQuorumSlots(const Picture& p, const ServerView& leader, const std::map<double, Zxid>& columns) {
+    const Item& row = p.one("quorum slots", leader.id.value);
+    if (!row) return;
+    const auto checks = std::ranges::count(row.shapes, ShapeKind::Icon, &Shape::kind);
+    const ProposalView* open = leader.outstanding.empty() ? nullptr : &leader.outstanding.front();
+    if (p.cluster.traffic.isOn) open = findBy(leader.outstanding, columns.rbegin()->second, &ProposalView::zxid);
+    row.equal<"there is a slot for each ACK of the quorum">(std::ssize(row.shapes) - checks, leader.needed);
+    const auto isOpen = [&leader](const auto& column) { return column.second > leader.lastCommitted; };
+    if (open && std::ranges::none_of(columns, [open](const auto& column) { return column.second == open->zxid; }))
+        return;
+    if (p.cluster.traffic.isOn || open || std::ranges::none_of(columns, isOpen))
+        row.equal<"the slots fill with the ACKs">(
+            checks, open ? std::min<int>(std::ssize(open->acks), leader.needed) : leader.needed, open != nullptr);
 }
 
 inline void auditAcks(const Picture& p) {
@@ -93,10 +109,11 @@ inline void auditAcks(const Picture& p) {
         }
         panel.reads<"a panel names its leader">(R"((S\d+))", s.id);
         panel.saysOnlyIf<"only a replaced leader is old">("(Old leader)", s.isReplaced);
-        panel.reads<"a leader needs a quorum of ACKs">(R"(needs (\d+))", s.needed);
+        auditQuorumSlots(p, s, columns[s.id]);
         if (panel.more() > 0 || (panel && p.isRoomy && p.all("leader panel").size() == 1))
             panel.equal<"a panel counts the writes that it hides">(panel.more(), hidden, hidden > 64);
-        if (p.isRoomy && s.id == p.cluster.leader && s.voters > 1 && !s.outstanding.empty() && columns[s.id].size() > 2)
+        if (p.isRoomy && s.id == p.cluster.leader && s.voters > 1 && !s.outstanding.empty() &&
+            columns[s.id].size() > 2 && !p.cluster.traffic.isOn)
             panel.holds<"the oldest open proposal is shown">(std::ranges::any_of(
                 columns[s.id], [&s](const auto& column) { return column.second == s.outstanding.front().zxid; }));
     }

@@ -31,16 +31,18 @@ inline void auditEntry(const Picture& p, const Item& cell) {
                                                          !isOnDisk && entry->committed);
     cell.saysOnlyIf<"no committed entry is called open">("(not committed|never commits)", !entry->committed);
     if (p.isPlain()) return;
-    const auto bringsCommit = [&](const PacketView& m) {
-        return m.type == MessageType::Commit && m.to == ActorId(s.id) && m.zxid == entry->zxid && !m.held;
-    };
-    const bool awaitsCommit = p.view != ViewKind::Logs && entry->look < LogLook::Committed &&
-                              std::ranges::any_of(p.cluster.packets, bringsCommit);
-    cell.equal<"an entry is solid once it is committed and on disk">(
-        box.fill == box.stroke, entry->committed && isOnDisk && !entry->doomed && !awaitsCommit,
-        isOnDisk && !entry->committed);
-    cell.equal<"an entry that a recovery will remove is red">(Picture::hasInk(box.stroke, Ink::Down), entry->doomed,
-                                                              entry->doomed);
+    const bool isKnown =
+        entry->committed && (entry->look >= LogLook::Committed || entry->zxid <= p.replica(s.id).lastCommitted());
+    const bool isSettled = Picture::hasInk(box.fill, Ink::Track);
+    if (!isSettled)
+        cell.equal<"an entry is solid once its server has it on disk and knows of the commit">(
+            box.fill == box.stroke, isKnown && isOnDisk && !entry->doomed, isOnDisk && entry->committed && !isKnown);
+    if (!isSettled)
+        cell.equal<"an entry that is refused, or that a recovery will remove, is red">(
+            Picture::hasInk(box.stroke, Ink::Down), entry->doomed || entry->op == OpCode::None, entry->doomed);
+    if (const Item& line = p.one("commit line", s.id.value))
+        cell.equal<"the commit line follows the last commit">(cell.bounds.center().x() < line.bounds.left(),
+                                                              entry->zxid <= p.cluster.committed, !entry->committed);
     const Item& band = p.one("epoch", entry->zxid.epoch());
     const double x = cell.bounds.center().x();
     if (p.view == ViewKind::Logs)
@@ -77,9 +79,10 @@ inline void auditLogRow(const Picture& p, const ServerView& s, const std::map<Zx
 
 inline void auditLogLegend(const Picture& p, Zxid newest) {
     for (const Item& legend : p.all("")) {
-        if (legend.labels.value(0) != "committed") continue;
+        if (legend.labels.value(0) != "knows of the commit") continue;
         for (const Item& cell : p.all("entry"))
-            if (const Shape& box = cell.shapes.at(0); cell.target.zxid == newest && box.fill == box.stroke)
+            if (const Shape& box = cell.shapes.at(0);
+                cell.target.zxid == newest && box.fill == box.stroke && !Picture::hasInk(box.fill, Ink::Down))
                 legend.equal<"the legend has the color of the newest entry">(legend.shapes.at(0).fill.name(),
                                                                              box.fill.name(), newest.epoch() > 1);
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/ui/views/audit/picture.h"
+#include "tests/ui/views/expected_packets.h"
 
 namespace zab::tests::pictures {
 
@@ -25,7 +26,9 @@ inline bool belongsInQueue(const Picture& p, const PacketView& m) {
 inline void auditQueue(const Picture& p, ActorId from, ActorId to, ActorId learner, const Item& rest) {
     QStringList due, drawn;
     for (const PacketView& m : p.cluster.packets)
-        if (m.from == from && m.to == to && belongsInQueue(p, m)) due << spell(m.sequence);
+        if (m.from == from && m.to == to && belongsInQueue(p, m) &&
+            isOfConnectionTo((to == learner ? from : to).server(), m, p.trace))
+            due << spell(m.sequence);
     std::map<std::pair<int, double>, std::int64_t> cells;
     for (const Item& cell : p.all("message")) {
         const PacketView* m = p.packetOf(cell);

@@ -69,7 +69,7 @@ inline void auditBallotBox(const Picture& p, const Item& tally) {
     tally.saysOnlyIf<"a tally claims only a quorum that was reached">("(quorum)", server.finalizing || !looks(server));
     tally.saysOnlyIf<"a tally needs votes only before its quorum">("(needs|/)", !server.finalizing && looks(server));
     tally.reads<"a tally needs a quorum">(R"(needs (\d+))", server.needed);
-    tally.reads<"a brief tally is out of all voters">(R"(/(\d+))", server.voters);
+    tally.holds<"a tally has no count out of all voters">(!tally.says(R"((/\d+))"));
 }
 
 /// A rival that has lost before the deciding field has that number struck out. `rivals` has the best first.

@@ -114,8 +114,7 @@ private slots:
         const QString ofLatency = chart();
         QVERIFY2(ofLatency.startsWith("0|300|600|") && ofLatency.contains("S5 crashed"), qPrintable(ofLatency));
         click("undo");
-        QVERIFY2(!chart().isEmpty() && !chart().contains("S5 crashed") && !chart().contains(length),
-                 qPrintable(chart()));
+        QVERIFY2(chart().isEmpty(), qPrintable(chart()));
         trigger("redo");
         QCOMPARE(chart(), ofLatency);
         const QTemporaryDir folder;

@@ -6,6 +6,7 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/trace/trace.h"
+#include "ui/drawing/scene/keys.h"
 #include "ui/drawing/scene/shapes.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/ways.h"
@@ -49,6 +50,9 @@ public:
         if (isNewStep) m_firstOfStep = m_read;
         if (isNewStep) m_cellsAtStart = m_cellsAtEnd;
         m_cellsAtEnd = cellsOf(frame.atRest);
+        if (isNewStep) m_textsAtStart = m_textsAtEnd;
+        m_textsAtEnd.clear();
+        for (const ShapeGroup& thing : frame.atRest.things) m_textsAtEnd[thing.key] = textOf(&thing);
         // A paused picture has other labels, so it is laid out anew.
         if (std::exchange(m_plays, frame.view.playing) && !frame.view.playing && !isNewStep) m_before.clear();
         readEnds(frame.trace);
@@ -62,6 +66,8 @@ public:
         checkOneMoment(frame, now);
         checkQueues(frame, now);
         if (!frame.flows) checkCards(frame);
+        if (!frame.flows) checkOwnAcks(frame);
+        if (!frame.flows) checkSpentWatches(frame);
         checkWords(frame, now);
         if (!frame.flows) checkMoves(frame, now);
         if (!frame.flows) checkText(frame, now);
@@ -169,6 +175,35 @@ private:
         if (const QColor fill = card->shapes.front().fill;
             fill != crashedColors(false).fill && fill != crashedColors(true).fill)
             note("Drops before its server is down", seen);
+    }
+
+    /// Cause first: the leader's own check flies only to the column of a write that it has logged.
+    void checkOwnAcks(const Frame& frame) {
+        for (const ShapeGroup& token : frame.picture.things) {
+            if (!isToken(token) || textOf(&token) != QLatin1String("check")) continue;
+            const auto awaitsIt = [&](const ShapeGroup& lamp) {
+                const HitTarget& t = lamp.target;
+                return t.kind == HitKind::AckLamp && t.other == t.server && textOf(&lamp).isEmpty() &&
+                       frame.picture.find({.kind = HitKind::LogCell, .server = t.server, .zxid = t.zxid});
+            };
+            if (std::ranges::none_of(frame.picture.things, awaitsIt))
+                faults.insert(QStringLiteral("An ACK flies before its write is logged"),
+                              QStringLiteral("step %1").arg(m_step));
+        }
+    }
+
+    /// Cause first: a watch is not spent while its znode still looks as it did before the step.
+    void checkSpentWatches(const Frame& frame) {
+        for (const ShapeGroup& band : frame.picture.things) {
+            if (band.target.kind != HitKind::Watch || band.key != keys::watches(band.target.path, WatchBand::Spent) ||
+                m_textsAtStart.contains(band.key) || !m_textsAtStart.contains(keys::znode(band.target.path)))
+                continue;
+            const QString key = keys::znode(band.target.path), before = m_textsAtStart.value(key);
+            if (before != m_textsAtEnd.value(key) &&
+                before == textOf(findBy(frame.picture.things, key, &ShapeGroup::key)))
+                faults.insert(QStringLiteral("A watch is spent before its znode changes"),
+                              QStringLiteral("step %1").arg(m_step));
+        }
     }
 
     /// What fills a client's card at rest is on that card in motion too.
@@ -351,6 +386,7 @@ private:
     std::map<std::uint64_t, Event> m_ends;  ///< the arrival or the loss of each packet
     std::set<std::uint64_t> m_held;         ///< These have waited at a cut, or to be sent again.
     std::vector<QRectF> m_cellsAtStart, m_cellsAtEnd;
+    QMap<QString, QString> m_textsAtStart, m_textsAtEnd;
     bool m_plays = false, m_hasLastFrame = true;
     EventId m_read = 0, m_firstOfStep = 0;
     Sightings m_before;

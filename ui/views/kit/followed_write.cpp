@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/followed_write.h"
+
+#include "engine/simulator/lab/log_entry.h"
+#include "engine/zookeeper/client/recipes/recipe_options.h"
+#include "engine/zookeeper/client/traffic_job.h"
+#include "ui/views/kit/acks.h"
+#include "ui/views/kit/leadership.h"
+#include "ui/views/kit/plain_words.h"
+#include "ui/words/text/stage_words.h"
+
+#include <ranges>
+
+namespace zab {
+namespace {
+
+/// The traffic writes "v1", "v2" and so on. One write in four has landed before the next such one sets out.
+bool isFollowedVersion(std::string_view value) {
+    constexpr qlonglong kOneIn = 4;
+    return value.starts_with('v') && QByteArrayView(value.substr(1)).toLongLong() % kOneIn == 1;
+}
+
+bool isPathOfTraffic(std::string_view path) {
+    return path.empty() || path == TrafficJob::kConfig || path.starts_with(TrafficJob::kWorkers) ||
+           path.starts_with(kTrafficLock);
+}
+
+bool isUnderWay(const ViewInput& in, const ServerView& leader, Zxid zxid) {
+    const auto bringsCommit = [&](const PacketView& packet) {
+        const bool isCommit = packet.type == MessageType::Commit || packet.type == MessageType::Inform;
+        const ServerView* receiver = isCommit && packet.zxid == zxid ? in.server(packet.to.server()) : nullptr;
+        return receiver && !packet.held && receiver->serving;
+    };
+    return zxid > leader.lastCommitted || std::ranges::any_of(in.cluster.packets, bringsCommit);
+}
+
+Zxid selectedWriteOf(const ViewInput& in) {
+    const HitTarget& selected = in.options.selected;
+    if (selected.kind != HitKind::Packet) return selected.zxid;
+    const PacketView* packet = findBy(in.cluster.packets, selected.sequence, &PacketView::sequence);
+    return packet && carriesWrite(*packet) ? packet->zxid : Zxid();
+}
+
+const LogCell* followedEntryOf(const ViewInput& in) {
+    const ServerView* leader = shownLeader(in);
+    return leader ? entryAt(leader->log, in.followed) : nullptr;
+}
+
+}  // namespace
+
+Zxid followedWriteOf(const ViewInput& in) {
+    const ServerView* leader = in.cluster.traffic.isOn ? shownLeader(in) : nullptr;
+    if (!leader || !leader->serving) return {};
+    // A pause must not take away the write that the class has followed, so a routine step names none.
+    const bool stepNamesOne = in.focus && (in.cluster.subject.isDetail || !in.cluster.subject.isOfLoad);
+    for (const Zxid named : {selectedWriteOf(in), stepNamesOne ? focusedZxid(in, in.focus->actor.server()) : Zxid()})
+        if (entryAt(leader->log, named)) return named;
+    const auto isOwn = [&in](const LogCell& entry) {
+        return !isPathOfTraffic(entry.path) ||
+               (entry.path != TrafficJob::kConfig && std::ranges::count(in.options.paths, entry.path) > 0);
+    };
+    auto ofEpoch = leader->log | std::views::filter([leader](const LogCell& entry) {
+                       return entry.zxid.epoch() == leader->currentEpoch;
+                   });
+    for (const LogCell& entry : ofEpoch)
+        if (isOwn(entry) && isUnderWay(in, *leader, entry.zxid)) return entry.zxid;
+    // A write that a fault has left open stays the subject, also after it has left the end of the log.
+    const Zxid oldestOpen = leader->outstanding.empty() ? Zxid() : leader->outstanding.front().zxid;
+    if (oldestOpen != Zxid() && !entryAt(leader->log, oldestOpen)) return oldestOpen;
+    Zxid followed;
+    for (const LogCell& entry : ofEpoch) {
+        if (entry.zxid.counter() > 1 && !(entry.path == TrafficJob::kConfig && isFollowedVersion(entry.value)))
+            continue;
+        followed = entry.zxid;
+        if (isUnderWay(in, *leader, followed)) break;
+    }
+    return followed == Zxid() ? oldestOpen : followed;
+}
+
+QString followedWriteName(const ViewInput& in) {
+    const LogCell* entry = followedEntryOf(in);
+    const bool isVersion =
+        entry && entry->path == TrafficJob::kConfig && entry->value.size() <= 6 && entry->value.starts_with('v');
+    return isVersion ? QString::fromStdString(entry->value) : zxidWord(in.followed);
+}
+
+bool carriesWrite(const PacketView& packet) {
+    const bool isOfBroadcast = packet.type == MessageType::Proposal || packet.type == MessageType::Ack ||
+                               packet.type == MessageType::Commit || packet.type == MessageType::Inform;
+    return isOfBroadcast && packet.zxid.counter() > 0;
+}
+
+bool isOfFollowedWrite(const ViewInput& in, const PacketView& packet) {
+    return carriesWrite(packet) && packet.zxid == in.followed;
+}
+
+bool isOfOtherWrite(const ViewInput& in, const PacketView& packet) {
+    if (!in.cluster.traffic.isOn || !in.cluster.leader) return false;
+    if (packet.type != MessageType::Request) return carriesWrite(packet) && packet.zxid != in.followed;
+    const Event* call = callCarriedBy(in, packet);
+    return !call || (in.cluster.traffic.has(call->actor.client()) && !isFollowedVersion(packet.data));
+}
+
+}  // namespace zab
