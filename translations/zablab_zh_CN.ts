@@ -41709,16 +41709,28 @@ lecture&apos;s questions instead, unless --branch is given.</source>
         <translation>整次运行</translation>
     </message>
     <message>
-        <source>Values at %1 s. Scroll to zoom, drag to pan, or click to go to a point in the run.</source>
-        <translation>图中是 %1 s 时的数值。滚轮：缩放。拖动：平移。单击：跳到该时刻。</translation>
-    </message>
-    <message>
         <source>%1: behind by %2</source>
         <translation>%1：落后 %2 个</translation>
     </message>
     <message>
         <source>no commits</source>
         <translation>没有提交</translation>
+    </message>
+    <message>
+        <source>Shown plots</source>
+        <translation>显示的曲线图</translation>
+    </message>
+    <message>
+        <source>A single plot fills the window. You can also double-click it.</source>
+        <translation>单独显示的曲线图会占满窗口。也可以双击它。</translation>
+    </message>
+    <message>
+        <source>All four plots</source>
+        <translation>全部四张曲线图</translation>
+    </message>
+    <message>
+        <source>Values at %1 s since the run began. Scroll to zoom, drag to pan, or click to go to a point in the run.</source>
+        <translation>图中是运行开始后 %1 s 时的数值。滚轮：缩放。拖动：平移。单击：跳到该时刻。</translation>
     </message>
 </context>
 <context>

@@ -98,11 +98,11 @@ void addSimulatorPanels(Shell& shell) {
                           if (shell.isShown("console")) shell.hide("console");
                           else shell.actions.action("show.console").trigger();
                       });
-    shell.addPanel({.id = "plot",
-                    .title = QT_TRANSLATE_NOOP("Shell", "Plots"),
-                    .rank = 4,
-                    .keys = "Alt+O",
-                    .widget = new PlotPanel(bench)});
+    auto* plots = new PlotPanel(bench);
+    QObject::connect(plots, &PlotPanel::choiceChanged, &shell,
+                     [&shell](bool showsOnePlot) { shell.mode.set(&WindowState::hasOnePlot, showsOnePlot); });
+    shell.addPanel(
+        {.id = "plot", .title = QT_TRANSLATE_NOOP("Shell", "Plots"), .rank = 4, .keys = "Alt+O", .widget = plots});
     shell.actions.addKeyHelp(
         QT_TRANSLATE_NOOP("Shell", "↑, ↓, Enter, 0 in the plots"),
         QT_TRANSLATE_NOOP("Shell", "Move the cursor, go to it, or show the whole run. Ctrl+arrow keys zoom and pan."));

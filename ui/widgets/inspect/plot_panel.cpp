@@ -28,11 +28,11 @@ double roundedForPlot(double value, double size) {
 }  // namespace
 
 PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
-    : Card(parent), m_bench(bench), m_note(new ElidedLabel), m_whole(new QCheckBox) {
+    : Card(parent), m_bench(bench), m_note(new ElidedLabel), m_choice(new QComboBox), m_whole(new QCheckBox) {
     auto* page = new QWidget;
     auto *plots = new QHBoxLayout(page), *bar = new QHBoxLayout;
     plots->setContentsMargins({});
-    for (Cell& cell : m_cells) plots->addLayout(buildCell(cell), 1);
+    for (Cell& cell : m_cells) plots->addWidget(buildCell(cell), 1);
     QCustomPlot& lag = *m_cells[Lag].plot;
     lag.plotLayout()->addElement(1, 0, lag.legend);
     lag.plotLayout()->setRowStretchFactor(1, 0.001);
@@ -42,8 +42,12 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
     lag.legend->setBorderPen(Qt::NoPen);
     lag.legend->setBrush(Qt::NoBrush);
     lag.legend->setMargins({});
-    lag.legend->setIconSize(10, 8);
     bar->addWidget(m_note, 1);
+    for (int entry = 0; entry <= PlotCount; ++entry) m_choice->addItem({});
+    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_choice->setMinimumContentsLength(12);
+    connect(m_choice, &QComboBox::currentIndexChanged, this, &PlotPanel::showChoice);
+    bar->addWidget(m_choice);
     bar->addWidget(m_whole);
     QScrollArea* area = scrollingArea(page);  // A phone stacks the plots, and has no room for all four.
     area->viewport()->setAutoFillBackground(false);
@@ -68,9 +72,9 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
     applyTheme();
 }
 
-QLayout* PlotPanel::buildCell(Cell& cell) {
+QWidget* PlotPanel::buildCell(Cell& cell) {
     QCustomPlot* plot = newRunPlot();
-    cell = {new ElidedLabel, new ElidedLabel, plot, new QCPItemStraightLine(plot)};
+    cell = {new QWidget, new ElidedLabel, new ElidedLabel, plot, new QCPItemStraightLine(plot)};
     cell.name->setObjectName(QStringLiteral("soft"));
     cell.value->setStyleSheet(QStringLiteral("font-weight: 600;"));
     plot->setMinimumSize(90, 100);
@@ -95,15 +99,29 @@ QLayout* PlotPanel::buildCell(Cell& cell) {
     connect(plot, &QCustomPlot::mouseRelease, this, [this, timeAt](QMouseEvent* e) {
         pointAt(timeAt(e->pos()), e->button() == Qt::LeftButton && (e->pos() - m_pressedAt).manhattanLength() <= 3);
     });
+    connect(plot, &QCustomPlot::mouseDoubleClick, this, [this, entry = static_cast<int>(&cell - m_cells.data()) + 1] {
+        m_choice->setCurrentIndex(chosenPlot() ? 0 : entry);
+    });
     new PointerWatch(*plot, m_bench.lens, [this, timeAt](QPoint point) {
         const EventId event = eventsUpTo(m_bench.feed.trace(), plotTime(timeAt(point))) - 1;
         return m_bench.feed.trace().has(event) ? Selection::ofEvent(event) : Selection();
     });
-    auto* layout = new QVBoxLayout;
+    auto* layout = new QVBoxLayout(cell.box);
+    layout->setContentsMargins({});
     layout->setSpacing(2);
     for (QLabel* label : {cell.name, cell.value}) layout->addWidget(label);
     layout->addWidget(plot, 1);
-    return layout;
+    return cell.box;
+}
+
+std::optional<int> PlotPanel::chosenPlot() const {
+    return m_choice->currentIndex() > 0 ? std::optional(m_choice->currentIndex() - 1) : std::nullopt;
+}
+
+void PlotPanel::showChoice() {
+    for (int i = 0; i < PlotCount; ++i) m_cells[i].box->setVisible(chosenPlot().value_or(i) == i);
+    applyTheme();
+    emit choiceChanged(chosenPlot().has_value());
 }
 
 void PlotPanel::retranslate() {
@@ -112,6 +130,10 @@ void PlotPanel::retranslate() {
     m_cells[Latency].name->setText(tr("Time from proposal to commit (ms)"));
     m_cells[Lag].name->setText(tr("Commits that a server has not applied"));
     for (Cell& cell : m_cells) cell.plot->setAccessibleName(cell.name->text());
+    m_choice->setAccessibleName(tr("Shown plots"));
+    m_choice->setToolTip(tr("A single plot fills the window. You can also double-click it."));
+    m_choice->setItemText(0, tr("All four plots"));
+    for (int i = 0; i < PlotCount; ++i) m_choice->setItemText(i + 1, m_cells[i].name->text());
     m_whole->setText(tr("Whole run"));
     replotSoon();
 }
@@ -120,8 +142,12 @@ void PlotPanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     for (Cell& cell : m_cells) {
         applyThemeTo(*cell.plot, theme);
+        if (chosenPlot())
+            for (QCPAxis* axis : {cell.plot->xAxis, cell.plot->yAxis})
+                axis->setTickLabelFont(projectorFont(theme, *this));
         const int line = QFontMetrics(cell.plot->xAxis->tickLabelFont()).height();
         cell.plot->axisRect()->setMargins(QMargins(line * 2 + 6, line + 4, line, 0));
+        cell.plot->legend->setIconSize(chosenPlot() ? 2 * line : 14, 8);
         cell.plot->legend->setFont(cell.plot->xAxis->tickLabelFont());
         cell.plot->clearGraphs();  // They come back in the new colors.
         cell.cursor->setPen(QPen(theme.color(Ink::Text), 1, Qt::DashLine));
@@ -204,7 +230,11 @@ double PlotPanel::setLines(const std::vector<PlotSample>& samples, int plot) {
     while (widget.graphCount() < lines) {
         QCPGraph* graph = widget.addGraph();
         const QColor own = candidateColor(ServerId{widget.graphCount()}, theme.isDark());
-        graph->setPen(QPen(plot == Lag ? own : theme.color(Ink::FollowingText), 0));  // A wider pen is far slower.
+        // A wide pen is far slower, so only a single plot gets one. Some servers' colors are close, so the dashes
+        // differ.
+        constexpr std::array kDashes{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
+        graph->setPen(QPen(plot == Lag ? own : theme.color(Ink::FollowingText), chosenPlot() ? 4 : 0,
+                           kDashes.at(static_cast<std::size_t>(widget.graphCount() - 1) % kDashes.size())));
         graph->setLineStyle(QCPGraph::lsStepLeft);  // A slope between two samples would show what never was.
         graph->setAdaptiveSampling(false);          // It would close the gaps.
         widget.legend->itemWithPlottable(graph)->setTextColor(own);
@@ -231,8 +261,9 @@ void PlotPanel::showValues(const std::vector<PlotSample>& samples) {
     const auto next = std::ranges::upper_bound(samples, plotTime(time), {}, &PlotSample::time);
     if (next == samples.begin() || time < m_from || time > m_from + span()) time = m_now;
     const PlotSample& sample = time == m_now ? m_bench.feed.view()->sample : next[-1];
-    m_note->setText(tr("Values at %1 s. Scroll to zoom, drag to pan, or click to go to a point in the run.")
-                        .arg(roundedForPlot(time, std::min(span() / 2, 50.0)), 0, 'g', 10));
+    m_note->setText(
+        tr("Values at %1 s since the run began. Scroll to zoom, drag to pan, or click to go to a point in the run.")
+            .arg(roundedForPlot(time, std::min(span() / 2, 50.0)), 0, 'g', 10));
     QCustomPlot& lags = *m_cells[Lag].plot;
     QString worst = tr("none");
     for (int line = 0, most = 0; line < lags.graphCount(); ++line) {
@@ -241,7 +272,8 @@ void PlotPanel::showValues(const std::vector<PlotSample>& samples) {
         lags.graph(line)->setName(name + ": " + (lag < 0 ? QStringLiteral("–") : QString::number(lag)));
         if (lag > std::exchange(most, std::max(most, lag))) worst = tr("%1: behind by %2").arg(name).arg(lag);
     }
-    lags.legend->setWrap(std::max(1, lags.width() / (QFontMetrics(lags.legend->font()).height() * 3 + 16)));
+    lags.legend->setWrap(std::max(
+        1, lags.width() / (QFontMetrics(lags.legend->font()).height() * 3 + lags.legend->iconSize().width() + 6)));
     lags.legend->setFillOrder(QCPLegend::foColumnsFirst);
     const double latency = valueOf(sample, Latency) / 1000;
     const std::array values{
@@ -257,15 +289,16 @@ void PlotPanel::showValues(const std::vector<PlotSample>& samples) {
 /// QCustomPlot itself replots the plot that the mouse has `moved`.
 void PlotPanel::replot(const QCustomPlot* moved) {
     if (!isVisible()) return;
-    const SimTime pixel = plotTime(span() / m_cells[Queue].plot->width()) + usec(1);
+    const QCustomPlot& shown = *m_cells[chosenPlot().value_or(Queue)].plot;
+    const SimTime pixel = plotTime(span() / shown.width()) + usec(1);
     const std::vector<PlotSample> samples = m_samples.samples(plotTime(m_from), plotTime(m_from + span()), pixel);
     const ChartMarks marks = chartMarksOf(m_samples.latestView(), m_samples.latestTrace(), m_from, m_from + span());
-    const int ticks = m_cells[Queue].plot->width() > 14 * m_cells[Queue].plot->axisRect()->margins().top() ? 6 : 4;
+    const int ticks = shown.width() > 14 * shown.axisRect()->margins().top() ? 6 : 4;
     for (int i = 0; i < PlotCount; ++i)
         showChartMarks(*m_cells[i].plot, marks, setLines(samples, i), ticks, m_bench.appearance.theme());
     showValues(samples);
     for (Cell& cell : m_cells)
-        if (cell.plot != moved) cell.plot->replot(QCustomPlot::rpQueuedRefresh);
+        if (cell.plot != moved && !cell.box->isHidden()) cell.plot->replot(QCustomPlot::rpQueuedRefresh);
 }
 
 }  // namespace zab

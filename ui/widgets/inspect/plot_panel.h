@@ -8,6 +8,7 @@
 
 #include <QCheckBox>
 
+class QComboBox;
 class QCPItemStraightLine;
 class QCustomPlot;
 class QLabel;
@@ -23,19 +24,26 @@ public:
     /// The plots show all that there is to know of their range.
     bool isSettled() const { return !m_isStale && !m_soon.isActive() && !m_samples.isRefining(); }
 
+signals:
+    void choiceChanged(bool showsOnePlot);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     enum Plot { Queue, Outstanding, Latency, Lag, PlotCount };
     struct Cell {
+        QWidget* box = nullptr;
         QLabel *name = nullptr, *value = nullptr;
         QCustomPlot* plot = nullptr;
         QCPItemStraightLine* cursor = nullptr;
     };
     static constexpr double kUsualSeconds = 10, kLeastSeconds = 0.005;
 
-    QLayout* buildCell(Cell& cell);
+    QWidget* buildCell(Cell& cell);
+    /// Returns the plot that is shown alone, or nothing if all four are.
+    std::optional<int> chosenPlot() const;
+    void showChoice();
     void retranslate() final;
     void applyTheme();
     double end() const { return std::max(0.05, static_cast<double>(m_samples.latestView().now.us) / 1e6); }
@@ -56,6 +64,7 @@ private:
     PlotFeed m_samples{m_bench.client, m_bench.feed, [this] { followRun(); }};
     std::array<Cell, PlotCount> m_cells;
     QLabel* m_note;
+    QComboBox* m_choice;
     QCheckBox* m_whole;
     QTimer m_soon;
     double m_from = 0, m_span = kUsualSeconds, m_now = 0;  ///< in seconds

@@ -72,7 +72,9 @@ WindowLayout layoutFor(const WindowState& state) {
         layout.sideDrawer = "summary";
         layout.bottomDrawer.clear();
     }
-    layout.hasPicture = !layout.isSmall || (layout.sideDrawer.empty() && layout.bottomDrawer.empty());
+    const bool plotFills =
+        state.hasOnePlot && layout.bottomDrawer == "plot" && layout.sideDrawer.empty() && !layout.hasClassWindow;
+    layout.hasPicture = !plotFills && (!layout.isSmall || (layout.sideDrawer.empty() && layout.bottomDrawer.empty()));
     if (layout.isSmall && !layout.sideDrawer.empty()) layout.bottomDrawer.clear();
     layout.sideWidth = sideWidthFor(state.size, layout.textPixels);
     if (layout.hasClassWindow)

@@ -35,6 +35,7 @@ struct WindowState {
     bool hasQuestion = false;
     bool hasOwnOptions = false;   ///< A question of the lecturer's shows its options.
     bool hasClaim = false;        ///< The walk through the study note offers its three grades as options.
+    bool hasOnePlot = false;      ///< The Plots panel shows a single plot, which then fills the picture's place.
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
     std::string chosenView = {}, neededView = {};  ///< The user picks the first, and the run the second.

@@ -78,6 +78,22 @@ class TestPlots : public ControlsFixture {
     double now() const { return static_cast<double>(view().now.us) / 1e6; }
 
 private slots:
+    void onePlotFillsThePictureAndItsLinesDiffer() {
+        openPlots(kLagsEarly);
+        const int strip = plot(kLag).height();
+        QTest::mouseDClick(&plot(kLag), Qt::LeftButton);
+        settle();
+        QVERIFY(!stage().isVisible());
+        QVERIFY(plot(kLag).height() > 2 * strip && plot(kLag).width() > m_window->width() * 9 / 10);
+        QVERIFY(plot(kLag).graph(0)->pen().style() != plot(kLag).graph(1)->pen().style());
+        pick("Shown plots", "All four plots");
+        settle();
+        QVERIFY(plot().isVisible() && stage().isVisible());
+        pick("Shown plots", kOpen);
+        shell().hide("plot");
+        QVERIFY(stage().isVisible());
+    }
+
     void cleanup() { dropWindow(); }
 
     void theyShowTheSimulatorsNumbers() {
