@@ -71,8 +71,9 @@ Zxid followedWriteOf(const ViewInput& in) {
     for (const LogCell& entry : ofEpoch) {
         if (entry.zxid.counter() > 1 && !(entry.path == TrafficJob::kConfig && isFollowedVersion(entry.value)))
             continue;
+        // A server that catches up gets old COMMITs, and those must not lead back to an earlier write.
+        if (followed != Zxid() && entry.zxid > leader->lastCommitted && isUnderWay(in, *leader, followed)) break;
         followed = entry.zxid;
-        if (isUnderWay(in, *leader, followed)) break;
     }
     return followed == Zxid() ? oldestOpen : followed;
 }

@@ -112,10 +112,24 @@ void drawPanelWithArm(Canvas& canvas, const ViewInput& in, const Roster& roster,
         canvas.line({{armLeft, y}, {panel.left() + (y > panel.bottom() - 0.1 ? 0.7 : 0), y}}, tone.edge);
 }
 
+constexpr Type kNameOfSlots{TextSize::Small, FontRole::Strong};
+
+/// Returns the right end of `title` that the slots take, after `name`. It is null if they don't fit.
+QRectF roomOfSlots(const Canvas& canvas, const ServerView& leader, const QString& name, const QRectF& title) {
+    constexpr double kForLeader = 4.2, kLeastForLeader = 1.8;
+    const double forName = name.isEmpty() ? 0 : canvas.widthOf(name, kNameOfSlots) + 0.3;
+    const double pitch =
+        std::min(title.height(), std::max(kNarrowestSlot, (title.width() - kForLeader - forName) / leader.needed));
+    const double rest = title.width() - forName - pitch * leader.needed;
+    return rest < kLeastForLeader ? QRectF() : title.adjusted(rest, 0, 0, 0);
+}
+
 /// Draws a slot for each ACK that the write needs. They fill in turn.
-void drawQuorumSlots(Canvas& canvas, const ServerView& leader, const ProposalView& proposal, const QRectF& line) {
+void drawQuorumSlots(Canvas& canvas, const ServerView& leader, const ProposalView& proposal, const QString& name,
+                     const QRectF& room) {
+    canvas.begin(keyOf("quorum slots", leader.id.value), {}, room);
+    const QRectF line = room.adjusted(name.isEmpty() ? 0 : canvas.text(room, {name}, kNameOfSlots) + 0.3, 0, 0, 0);
     const double pitch = line.width() / leader.needed, radius = pitch / 2 - 0.08;
-    canvas.begin(keyOf("quorum slots", leader.id.value), {}, line);
     for (const int slot : std::views::iota(0, leader.needed)) {
         const QPointF center(line.left() + pitch * (slot + 0.5), line.center().y());
         if (slot < std::ssize(proposal.acks)) drawAckCheck(canvas, center, radius, false);
@@ -124,14 +138,10 @@ void drawQuorumSlots(Canvas& canvas, const ServerView& leader, const ProposalVie
 }
 
 /// Returns the write whose ACKs the slots count, or nullptr if they cannot show its quorum or must not give it away.
-const AckCounter* counterOfSlots(const ViewInput& in, const ServerView& leader, std::span<const AckCounter> counters,
-                                 const QRectF& title) {
-    constexpr double kForName = 2.4;
+const AckCounter* counterOfSlots(const ViewInput& in, const ServerView& leader, std::span<const AckCounter> counters) {
     // The title of an old or a frozen leader says so, which matters more.
     if (leader.isReplaced || leader.life == ServerLife::Frozen) return nullptr;
-    if (counters.empty() || in.isPlain() || isQuestionOpen(in) || quorumWordsOf(in.cluster, leader) ||
-        title.width() < kForName + kNarrowestSlot * leader.needed)
-        return nullptr;
+    if (counters.empty() || in.isPlain() || isQuestionOpen(in) || quorumWordsOf(in.cluster, leader)) return nullptr;
     const auto open = std::ranges::find(counters, false, &AckCounter::isCommitted);
     const AckCounter& counter = counters.front().proposal.zxid == in.followed ? counters.front()
                                 : open == counters.end()                      ? counters.back()
@@ -145,14 +155,15 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     if (leader.isReplaced && in.cluster.leader && leader.life != ServerLife::Frozen)
         title = ViewText::tr("Old leader %1");
     const Type type{line.width() >= 14 ? TextSize::Large : TextSize::Body, FontRole::Strong};
-    double used = canvas.text(line, {title.arg(id), id, {}}, type);
+    const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
+    const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};
+    const double forHidden = hidden > 0 ? canvas.widthOf(plus, small) + 0.6 : 0;
+    double used = canvas.text(line.adjusted(0, 0, -forHidden, 0), {title.arg(id), id, {}}, type);
     if (used == 0) used = canvas.userText(line, id, type);
     // A question may ask for that very number.
     const std::optional<QuorumWords> terms =
         in.isPlain() || isQuestionOpen(in) ? std::nullopt : quorumWordsOf(in.cluster, leader);
-    const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
     const QRectF rest = line.adjusted(used + 0.5, 0.1, 0, 0);
-    const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};
     if (hidden > 0) canvas.text(rest, {more, plus, {}}, small);
     else if (terms) canvas.text(rest, {terms->needs, {}}, small);
 }
@@ -188,13 +199,15 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
     std::erase_if(counters, [&in](const AckCounter& one) { return shownWriteName(in, one.proposal.zxid).isEmpty(); });
     const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    const AckCounter* ofSlots = counterOfSlots(in, *leader, counters, title);
-    const double forName = in.followed == Zxid() ? 7.2 : 4.2, needed = leader->needed;
-    const double forSlots =
-        ofSlots ? std::min(title.height() * needed, std::max(title.width() - forName, kNarrowestSlot * needed)) : 0;
+    const AckCounter* ofSlots = counterOfSlots(in, *leader, counters);
+    const bool follows = !counters.empty() && counters.front().proposal.zxid == in.followed;
+    // The slots stand above the followed column. Above any other, they would seem to count the wrong write.
+    const QString name = ofSlots && !follows && counters.size() > 1 ? zxidWord(ofSlots->proposal.zxid) : QString();
+    const QRectF forSlots = ofSlots ? roomOfSlots(canvas, *leader, name, title) : QRectF();
+    const bool hasSlots = ofSlots && !forSlots.isNull();
     drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0,
-                    title.adjusted(0, 0, -forSlots - (ofSlots ? 0.3 : 0), 0));
-    if (ofSlots) drawQuorumSlots(canvas, *leader, ofSlots->proposal, title.adjusted(title.width() - forSlots, 0, 0, 0));
+                    title.adjusted(0, 0, hasSlots ? -forSlots.width() - 0.3 : 0, 0));
+    if (hasSlots) drawQuorumSlots(canvas, *leader, ofSlots->proposal, name, forSlots);
     if (counters.empty() && !in.isPlain() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
         canvas.paragraph(note,
                          in.cluster.clients.empty() && leader->canCommit
@@ -202,7 +215,6 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
                              : ViewText::tr("No write is waiting for ACKs."),
                          {TextSize::Small});
     // The newest write is nearest to the queues, so its messages pass no other column. The followed one stays put.
-    const bool follows = !counters.empty() && counters.front().proposal.zxid == in.followed;
     const double first = follows && columns > 1 ? kWideColumn : inside / static_cast<double>(columns);
     const double pitch = follows && columns > 1 ? (inside - first) / static_cast<double>(columns - 1) : first;
     double right = panel.left() + 0.35 + (follows ? inside : pitch * static_cast<double>(counters.size()));
@@ -210,7 +222,7 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
         const double width = &counter == counters.data() ? first : pitch;
         right -= width;
         const QRectF head(right, roster.columnHeads.top(), width - 0.2, roster.columnHeads.height());
-        drawCounterHead(canvas, in, *leader, counter, head, ofSlots != nullptr);
+        drawCounterHead(canvas, in, *leader, counter, head, hasSlots);
         for (const ServerRow& row : roster.servers) {
             const ServerId voter = row.server->id;
             if (std::ranges::count(leader->counts, voter) == 0 || std::ranges::count(skipped, voter) > 0) continue;

@@ -79,7 +79,9 @@ inline void auditQuorumSlots(const Picture& p, const ServerView& leader, const s
     const auto checks = std::ranges::count(row.shapes, ShapeKind::Icon, &Shape::kind);
     const ProposalView* open = leader.outstanding.empty() ? nullptr : &leader.outstanding.front();
     if (p.cluster.traffic.isOn) open = findBy(leader.outstanding, columns.rbegin()->second, &ProposalView::zxid);
-    row.equal<"there is a slot for each ACK of the quorum">(std::ssize(row.shapes) - checks, leader.needed);
+    row.equal<"there is a slot for each ACK of the quorum">(std::ssize(row.shapes) - checks - row.labels.size(),
+                                                            leader.needed);
+    if (open) row.reads<"the slots name the write that they count">(R"((\d+\.\d+))", open->zxid);
     const auto isOpen = [&leader](const auto& column) { return column.second > leader.lastCommitted; };
     if (open && std::ranges::none_of(columns, [open](const auto& column) { return column.second == open->zxid; }))
         return;
