@@ -41725,12 +41725,28 @@ lecture&apos;s questions instead, unless --branch is given.</source>
         <translation>单独显示的曲线图会占满窗口。也可以双击它。</translation>
     </message>
     <message>
-        <source>All four plots</source>
-        <translation>全部四张曲线图</translation>
-    </message>
-    <message>
         <source>Values at %1 s since the run began. Scroll to zoom, drag to pan, or click to go to a point in the run.</source>
         <translation>图中是运行开始后 %1 s 时的数值。滚轮：缩放。拖动：平移。单击：跳到该时刻。</translation>
+    </message>
+    <message>
+        <source>All plots</source>
+        <translation>全部曲线图</translation>
+    </message>
+    <message>
+        <source>Only packets</source>
+        <translation>只看数据包</translation>
+    </message>
+    <message>
+        <source>Only proposals</source>
+        <translation>只看提议</translation>
+    </message>
+    <message>
+        <source>Only latency</source>
+        <translation>只看延迟</translation>
+    </message>
+    <message>
+        <source>Only lag</source>
+        <translation>只看落后量</translation>
     </message>
 </context>
 <context>

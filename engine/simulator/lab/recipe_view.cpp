@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/recipe_view.h"
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/lab/real_contenders.h"
 #include "engine/simulator/lab/recipe_observer.h"
 #include "engine/simulator/world/world.h"
@@ -88,10 +89,15 @@ void addDead(std::map<std::string, RecipeView>& byPath, const World& world, cons
     }
 }
 
-/// The server that has applied the most, whether or not it serves. 0 if none runs.
+/// The server that has applied the most, whether or not it serves. 0 if none runs. A minority comes last, because
+/// the tree of a server that has lost its leader holds writes that will be dropped.
 ServerId mostAdvancedServer(const World& world) {
     ServerId best;
-    const auto rankOf = [&world](ServerId id) { return std::pair(world.host(id).server.replica().serving(), world.host(id).server.applied()); };
+    const Reach reach(world);
+    const auto rankOf = [&reach](ServerId id) {
+        const bool serves = reach.replica(id).serving();
+        return std::tuple(serves, serves || reach.isQuorumFor(id, reach.linkedWith(id, reach.up)), reach.server(id).applied());
+    };
     for (int i = 1; i <= world.config().serverCount(); ++i)
         if (const ServerId id{i}; world.host(id).life == Life::Up && (!best || rankOf(best) < rankOf(id))) best = id;
     return best;

@@ -166,6 +166,17 @@ private slots:
         QCOMPARE(std::next(counts.begin())->second.join('|'), "has 0, needs 3|has 1, needs 3|has 2, needs 3|committed");
     }
 
+    void anElectionShowsNoWriteThatOnlyAMinorityHas() {
+        const std::string split =
+            "servers 5\nstart all\nrun until quiet\ntraffic on\n"
+            "at 10.1s partition S1 S2 S3 | S4 S5\nrun until S5 LOOKING\nrun until S1 S2 S3 S4 LOOKING\n";
+        const tests::Moment moment = tests::momentAfter(split);
+        QVERIFY(serverIn(moment.cluster, ServerId{5})->lastProcessed >
+                serverIn(moment.cluster, ServerId{3})->lastProcessed);
+        QVERIFY(textOf(sceneOf(ViewKind::All, moment)).contains(QRegularExpression("Znodes on S[123]")));
+        QVERIFY(moment.cluster.recipes.front().server.value <= 3);
+    }
+
     void everyThingHasItsKeyFromASingleView() {
         std::set<QString> kinds;
         for (const tests::Moment& moment : m_five) {

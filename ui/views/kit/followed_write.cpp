@@ -51,8 +51,8 @@ const LogCell* followedEntryOf(const ViewInput& in) {
 Zxid followedWriteOf(const ViewInput& in) {
     const ServerView* leader = in.cluster.traffic.isOn ? shownLeader(in) : nullptr;
     if (!leader || !leader->serving) return {};
-    // A pause must not take away the write that the class has followed, so a routine step names none.
-    const bool stepNamesOne = in.focus && (in.cluster.subject.isDetail || !in.cluster.subject.isOfLoad);
+    // A pause or a recovery must not take away the write that the class has followed, so only a small step names one.
+    const bool stepNamesOne = in.focus && in.cluster.subject.isDetail;
     for (const Zxid named : {selectedWriteOf(in), stepNamesOne ? focusedZxid(in, in.focus->actor.server()) : Zxid()})
         if (entryAt(leader->log, named)) return named;
     const auto isOwn = [&in](const LogCell& entry) {

@@ -7,7 +7,8 @@
 namespace zab {
 
 /// Returns zero without traffic, where every write is the user's own. Otherwise, the first of these decides: the write
-/// that the user has selected, the one that the step is about, one that the user has asked for, and one of the traffic.
+/// that the user has selected, the one that a small step is about, one that the user has asked for, and one of the
+/// traffic.
 Zxid followedWriteOf(const ViewInput& in);
 /// Returns "v36" for a write of the traffic to /config, and the zxid for any other.
 QString followedWriteName(const ViewInput& in);

@@ -52,12 +52,12 @@ struct QueuePlan {
 QueueCellWords wordsUnderTraffic(const Canvas& canvas, const ViewInput& in, const PacketView& packet, QSizeF room) {
     constexpr double kForTicks = 2.4;
     if (isOfOtherWrite(in, packet)) return {{}, {}, kNarrowestCell};
-    const QString whole = shownPacketWords(in, packet), brief = chipWords(in, packet);
+    const QString whole = shownPacketWords(in, packet);
     if (!isOfFollowedWrite(in, packet)) return queueCellWords(canvas, whole, 0, true);
     const QString name = QLatin1Char(' ') + followedWriteName(in);
     QueueCellWords words = queueCellWords(canvas, whole.section(u' ', 0, 0) + name, room.height(), false);
     if (words.width > room.width() - kForTicks)
-        words = queueCellWords(canvas, brief.left(packet.type == MessageType::Proposal ? 1 : 3) + name, 0, true);
+        words = queueCellWords(canvas, whole.left(packet.type == MessageType::Proposal ? 4 : 3) + name, 0, true);
     return words;
 }
 

@@ -62,7 +62,12 @@ void drawEntriesInSnapshot(Canvas& canvas, const ViewInput& in, const ServerView
 /// The entries to the left of the line are committed in the ensemble, whatever this server knows.
 void drawCommitLine(Canvas& canvas, const ViewInput& in, ServerId server, const LogWindow& window, const QRectF& line) {
     const auto newest = std::ranges::find(window.zxids, in.cluster.committed);
-    if (in.isPlain() || newest == window.zxids.end()) return;
+    // A later epoch's commit says nothing for an entry that the ensemble has passed over.
+    const auto isPassedOver = [&](const LogCell& entry) {
+        return isInLogWindow(entry, window) && !entry.committed && entry.zxid < in.cluster.committed;
+    };
+    if (in.isPlain() || newest == window.zxids.end() || std::ranges::any_of(in.server(server)->log, isPassedOver))
+        return;
     const double x = line.left() + window.leftOf(std::next(newest)) - 0.15;
     const QRectF bounds(x - 0.1, line.top() - 0.25, 0.2, line.height() + 0.5);
     canvas.begin(keyOf("commit line", server.value), {}, bounds);

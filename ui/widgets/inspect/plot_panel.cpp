@@ -44,8 +44,7 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent)
     lag.legend->setMargins({});
     bar->addWidget(m_note, 1);
     for (int entry = 0; entry <= PlotCount; ++entry) m_choice->addItem({});
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_choice->setMinimumContentsLength(12);
+    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     connect(m_choice, &QComboBox::currentIndexChanged, this, &PlotPanel::showChoice);
     bar->addWidget(m_choice);
     bar->addWidget(m_whole);
@@ -132,8 +131,10 @@ void PlotPanel::retranslate() {
     for (Cell& cell : m_cells) cell.plot->setAccessibleName(cell.name->text());
     m_choice->setAccessibleName(tr("Shown plots"));
     m_choice->setToolTip(tr("A single plot fills the window. You can also double-click it."));
-    m_choice->setItemText(0, tr("All four plots"));
-    for (int i = 0; i < PlotCount; ++i) m_choice->setItemText(i + 1, m_cells[i].name->text());
+    const std::array entries{tr("All plots"), tr("Only packets"), tr("Only proposals"), tr("Only latency"),
+                             tr("Only lag")};
+    for (int entry = 0; entry <= PlotCount; ++entry)
+        m_choice->setItemText(entry, entries.at(static_cast<std::size_t>(entry)));
     m_whole->setText(tr("Whole run"));
     replotSoon();
 }

@@ -42,7 +42,7 @@ inline void auditEntry(const Picture& p, const Item& cell) {
             Picture::hasInk(box.stroke, Ink::Down), entry->doomed || entry->op == OpCode::None, entry->doomed);
     if (const Item& line = p.one("commit line", s.id.value))
         cell.equal<"the commit line follows the last commit">(cell.bounds.center().x() < line.bounds.left(),
-                                                              entry->zxid <= p.cluster.committed, !entry->committed);
+                                                              entry->committed, !entry->committed);
     const Item& band = p.one("epoch", entry->zxid.epoch());
     const double x = cell.bounds.center().x();
     if (p.view == ViewKind::Logs)

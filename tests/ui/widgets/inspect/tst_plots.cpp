@@ -86,10 +86,10 @@ private slots:
         QVERIFY(!stage().isVisible());
         QVERIFY(plot(kLag).height() > 2 * strip && plot(kLag).width() > m_window->width() * 9 / 10);
         QVERIFY(plot(kLag).graph(0)->pen().style() != plot(kLag).graph(1)->pen().style());
-        pick("Shown plots", "All four plots");
+        pick("Shown plots", "All plots");
         settle();
         QVERIFY(plot().isVisible() && stage().isVisible());
-        pick("Shown plots", kOpen);
+        pick("Shown plots", "Only proposals");
         shell().hide("plot");
         QVERIFY(stage().isVisible());
     }
