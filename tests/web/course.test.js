@@ -74,7 +74,7 @@ inBrowsers((test) => {
     test("a reload keeps each kind of stop in a lecture", async (visit) => {
         const tab = await begin(visit);
         await drop(tab, "class.lab", fs.readFileSync("../compat/lecture-format-6.lab"));
-        await tab.until((state) => state.heading !== "");
+        await tab.until((state) => state.stop.startsWith("3 of 4") && !state.waits);
         await tab.press("Control+Home");
         for (let stops = 0; stops < 4; stops++) {
             if (stops > 0) await passStop(tab);

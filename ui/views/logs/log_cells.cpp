@@ -48,14 +48,16 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
     const bool hasWord = state != EntryState::Committed || !ofCommitted.isEmpty();
     QRectF room = drawEntryZxid(canvas, cell, entry.zxid, hasWord ? 2 : 1,
                                 isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
-    const bool isWordFirst = isDoomed || (state == EntryState::Committed && hasWord);
+    const bool isRemarked =
+        entry.committed && !ofCommitted.isEmpty() && (state == EntryState::Committed || state == EntryState::OnDisk);
+    const bool isWordFirst = isDoomed || isRemarked;
     if (room.height() >= (isWordFirst ? 2 : 1) * kEntryLine) {
         drawEntryWrite(canvas, lineOf(room, 0, kEntryLine), entry);
         room.setTop(room.top() + kEntryLine);
     }
     if (room.height() < kEntryLine) return;
     if (isDoomed) canvas.box(room, canvas.solid(Ink::Down, Ink::OnDown), Edge::Thin, 0.25);
-    QString word = state == EntryState::Committed ? ofCommitted : entryStateWord(state);
+    QString word = state == EntryState::Committed || isRemarked ? ofCommitted : entryStateWord(state);
     if (isPassedOver) word = ViewText::tr("never commits");
     canvas.text(room, {word, isDoomed ? ViewText::tr("remove") : QString(), {}},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});

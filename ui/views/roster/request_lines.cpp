@@ -4,6 +4,7 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/countdown.h"
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
@@ -145,9 +146,9 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
                     last.call + QLatin1Char('\n') + last.outcome);
     canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, ofCall);
     canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
-    // Once the reply is in, the way says nothing new, unless it was a local read.
+    // Once the reply is in, the way says nothing new, unless it was a local read or a caption may speak of it.
     const bool isAnswered = !last.isOpen && client.answer.error != ErrorCode::ConnectionLoss;
-    if (in.isPlain() || (isAnswered && !way.wasRead)) return words.width() + 1;
+    if (in.isPlain() || (isAnswered && !way.wasRead && !isNarrated(in.trace))) return words.width() + 1;
     const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
     const double used =
         canvas.text(line.adjusted(words.width() + 1, 0, 0, 0), {full, brief, {}}, softType(canvas, size));

@@ -36,7 +36,7 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
     {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1, needs 3.*/app = hello", "^S4.*1.3"}}},
-    {"01-largest-id", {{"^S1.S1.S1.(1/3|has 1, needs 2)", "^-.*id.1.2.3"}, {"^S2.*leader", "^S3.*off"}}},
+    {"01-largest-id", {{"^S1.S1.S1.has 1,?.needs 2", "^-.*id.1.2.3"}, {"^S2.*leader", "^S3.*off"}}},
     {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^S2.*snapshot up to 2.2"}}},
     {"03-round-and-epoch", {{"^-.*round 2", "^-.*zxid.1.2.1.2.1.5"}}},
     {"04-zxid", {{"^S1.*1.5", "^S2.1.5.*leader"}}},
