@@ -54,8 +54,6 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
         QT_TRANSLATE_NOOP("Shell", "Enter a show of hands: for each option, type the count and press Enter"));
     connect(m_count, &HandCount::countingChanged, this, &OptionRow::refresh);
     connect(&shell, &Shell::refreshed, this, &OptionRow::refresh);
-    for (OptionTile* tile : m_tiles)
-        connect(&shell.bench.appearance, &Appearance::languageChanged, tile, [tile] { tile->setFace(tile->face()); });
 }
 
 void OptionRow::refresh() {

@@ -20,6 +20,7 @@ OptionTile::OptionTile(const Appearance& appearance, int number)
     m_hands->setButtonSymbols(QAbstractSpinBox::NoButtons);
     m_hands->setAlignment(Qt::AlignCenter);
     m_hands->hide();
+    connect(&appearance, &Appearance::languageChanged, this, [this] { setFace(m_face); });
 }
 
 void OptionTile::setFace(const Face& face) {
