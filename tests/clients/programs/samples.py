@@ -22,10 +22,14 @@ QUICK = dict(max_tries=-1, delay=0.01, max_delay=0.05, max_jitter=0)
 
 def connect():
     """With the longest session that the servers allow, so that a busy computer does not expire it."""
-    client = KazooClient(os.environ["ZK_HOSTS"], timeout=40,
-                         connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
-    client.start(120)
-    return client
+    while True:
+        client = KazooClient(os.environ["ZK_HOSTS"], timeout=40,
+                             connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
+        try:
+            client.start(120)
+        except client.handler.timeout_exception:
+            continue  # kazoo also gives up if a fault ends the new connection before start() has looked at it.
+        return client
 
 
 def control(method, path, line=None):

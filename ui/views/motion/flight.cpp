@@ -140,8 +140,10 @@ std::vector<Flight::Look> Flight::looksToward(const FlightEnd& end, const Approa
     double distance = change;
     if (approach.isTight) {
         distance = lengthOf(approach.points);
+        // A dot that is wider than its cell would touch the next one.
+        const double dot = std::min(kDotSize * em, own.box.rect.width());
         for (const double at : {std::min(change / 2, distance / 2), distance})
-            looks.push_back({at, roundBox(own.box, kDotSize * em)});
+            looks.push_back({at, roundBox(own.box, dot)});
         distance += change / 2;
     }
     looks.push_back(own);

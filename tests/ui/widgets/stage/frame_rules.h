@@ -235,7 +235,11 @@ private:
                 if (behind.along > ahead.along + 1) note("Overtakes", behind);
                 const QRectF overlap = ahead.thing->bounds & behind.thing->bounds;
                 if (ahead.thing->queue != 0 && behind.thing->queue == ahead.thing->queue && overlap.width() > 0.2 * em)
-                    note("Overlaps the cell ahead", behind, QStringLiteral("behind event %1").arg(ahead.sent.id));
+                    note("Overlaps the cell ahead", behind,
+                         QStringLiteral("behind event %1, which is %2 em wide, by %3 em")
+                             .arg(ahead.sent.id)
+                             .arg(ahead.thing->bounds.width() / em)
+                             .arg(overlap.width() / em));
             }
     }
     static SimTime arrivalOf(const Sighting& seen, const Frame& frame) {
