@@ -75,7 +75,7 @@ inBrowsers((test) => {
         const tab = await begin(visit);
         await drop(tab, "class.lab", fs.readFileSync("../compat/lecture-format-6.lab"));
         await tab.until((state) => state.stop.startsWith("3 of 4") && !state.waits);
-        await tab.press("Control+Home");
+        for (const key of ["g", "Home"]) await tab.press(key); // A browser has this chord for Ctrl+Home.
         for (let stops = 0; stops < 4; stops++) {
             if (stops > 0) await passStop(tab);
             await tab.until((state) => state.stop.startsWith(`${stops + 1} of 4`));
