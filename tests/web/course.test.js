@@ -79,6 +79,7 @@ inBrowsers((test) => {
         for (let stops = 0; stops < 4; stops++) {
             if (stops > 0) await passStop(tab);
             await tab.until((state) => state.stop.startsWith(`${stops + 1} of 4`));
+            assert.equal((await tab.rest()).votes[1], 0);
             await tab.press("2");
             await tab.until((state) => state.votes[1] === 1);
             await expectSameAfterReload(tab);
