@@ -274,7 +274,6 @@ void LectureList::remove() {
 
 void LectureList::deleteExample() {
     const LectureStop stop = *current();
-    const BranchInfo run = runOf(stop);
     const auto isOfAnother = [&stop](const LectureStop& one) {
         return one.builtIn.empty() && one.ensemble != stop.ensemble;
     };
@@ -288,10 +287,13 @@ void LectureList::deleteExample() {
         m_shell.documents.show(next);
         m_shell.bench.client.post(RemoveEnsemble{ensemble});
     };
-    const auto restore = [this, run, ensemble = stop.ensemble, outline = m_rows] {
+    // Undo returns to the branch that was shown, but cannot find it by itself while its example is deleted.
+    const BranchInfo& shown = m_shell.progress().branch;
+    const bool isShown = ensembleOf(shown, m_shell.progress().branches).id == stop.ensemble;
+    const auto restore = [this, shown, isShown, ensemble = stop.ensemble, outline = m_rows] {
         m_shell.bench.client.post(RestoreEnsemble{ensemble});
         m_shell.bench.client.post(SetOutline{outline});
-        m_shell.documents.show(run);
+        if (isShown) m_shell.documents.show(shown);
     };
     remove();
     m_shell.part<EditHistory>().note({restore, remove, next, true});
