@@ -239,6 +239,7 @@ zab_group(zab_engine steps HOT engine/core/base/event ${zk}/zab/message ${sim}/t
     ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world)
 zab_group(zab_engine server WARM engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
     ${sim}/trace/* ${sim}/check/* ${sim}/facts/* ${sim}/lab/* engine/bug_search/*)
+zab_group(zab_engine calls WARM ${sim}/calls/*)
 zab_group(zab_engine explain COOL engine/teaching/explain/*)
 zab_group(zab_engine script COOL ${zk}/client/* ${sim}/* engine/script/language/* engine/script/player/*
     engine/teaching/badges/* engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/lab.h"
 
+#include "engine/simulator/calls/call_recording.h"
 #include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/goal_observer.h"
 #include "engine/simulator/lab/mark.h"
@@ -93,6 +94,7 @@ void Lab::endStep(EventId first, const Command* command) {
             const Event& e = m_trace.at(id);
             m_commits.observe(e, m_world);
             if (e.kind == EventKind::ClientReply) recordRead(e, m_world, m_checker, m_trace);
+            if (isOfCalls(e.kind)) recordCalls(e, command, m_world, m_trace);
         }
     if (m_checks && m_steps) m_referee.observe(refereeInput(m_step - 1, first, command), m_trace);
     if (m_steps) {

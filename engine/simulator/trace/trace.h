@@ -20,6 +20,7 @@
 
 namespace zab {
 
+struct CallRecord;
 struct Command;
 struct ReadRecord;
 struct Verdict;
@@ -121,6 +122,11 @@ public:
     void addRead(ReadRecord read);
     /// Returns the record that was added for this event, or nullptr.
     const ReadRecord* readAt(EventId id) const;
+    /// Requests, replies and commits in full are kept beside their events too. They include what was undone.
+    void addCall(CallRecord record);
+    const SharedLog<std::shared_ptr<const CallRecord>, 6>& calls() const { return m_calls; }
+    /// The number of the first record at or after that event. O(log records).
+    std::size_t callsBefore(EventId id) const;
     /// Forgets the verdicts, actions and key moments from that event on.
     void forgetDerived(EventId first);
     /// StepTracker marks the event with which a step begins. Like a verdict, that is no part of the digest.
@@ -152,6 +158,7 @@ private:
     SharedLog<EventId, 10> m_keyMoments;                        ///< and these
     SharedLog<ActionMark, 8> m_actions;                         ///< and these
     SharedLog<std::shared_ptr<const ReadRecord>, 6> m_reads;    ///< and these
+    SharedLog<std::shared_ptr<const CallRecord>, 6> m_calls;    ///< and these
     SharedLog<Text, 8> m_texts;
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
     PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text

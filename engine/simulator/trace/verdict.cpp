@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/trace/verdict.h"
 
+#include "engine/simulator/trace/call_record.h"
 #include "engine/simulator/trace/read_record.h"
 #include "engine/simulator/trace/trace.h"
 
@@ -64,7 +65,22 @@ const ReadRecord* Trace::readAt(EventId id) const {
     return id < m_size && place < m_reads.end() && m_reads[place]->reply == id ? m_reads[place].get() : nullptr;
 }
 
+std::size_t Trace::callsBefore(EventId id) const {
+    const std::size_t end = m_calls.end();
+    if (end == m_calls.first() || m_calls[end - 1]->event < id) return end;  // This is the case while a run grows.
+    return m_calls.partitionPoint([id](const auto& record) { return record->event < id; });
+}
+
+void Trace::addCall(CallRecord record) {
+    const std::size_t place = callsBefore(record.event);
+    if (place < m_calls.end() && m_calls[place]->event == record.event) return;  // It is replayed after going back.
+    m_calls.truncate(place);
+    m_calls.push_back(std::make_shared<const CallRecord>(std::move(record)));
+    if (m_calls[m_calls.first()]->event < firstKept()) m_calls.keepNewest(m_calls.end() - callsBefore(firstKept()));
+}
+
 void Trace::forgetDerived(EventId first) {
+    m_calls.truncate(callsBefore(first));
     m_reads.truncate(readsBefore(m_reads, first));
     m_verdicts.truncate(verdictsBefore(first));
     m_actions.truncate(actionsBefore(first));
