@@ -298,16 +298,16 @@
         <translation>写入中断了 %1</translation>
     </message>
     <message>
-        <source>no commits for %1</source>
-        <translation>已有 %1 没有提交</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
     </message>
     <message>
         <source>no working leader for %1</source>
         <translation>没有可用的 leader，持续 %1</translation>
+    </message>
+    <message>
+        <source>writes stalled for %1</source>
+        <translation>写入已停滞 %1</translation>
     </message>
 </context>
 <context>
@@ -8764,6 +8764,193 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 had not heard from %2 in time, so it proposed to expire the session, which required a quorum.</source>
         <translation>%1 没有及时收到 %2 的消息，于是提议让会话过期，这需要过半同意。</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryText</name>
+    <message>
+        <source>%1 if v%2</source>
+        <translation>%1（期望 v%2）</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>存在</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>%1 created</source>
+        <translation>%1 已创建</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Not linearizable: %1&apos;s “%2” had ended before %4&apos;s “%5” began, and %4 got “%6”.</source>
+        <translation>非线性一致：%1 的“%2”结束之后，%4 的“%5”才开始，%4 却得到“%6”。</translation>
+    </message>
+    <message>
+        <source>Not linearizable: %1&apos;s “%2” had returned “%3” before %4&apos;s “%5” began, and %4 got “%6”.</source>
+        <translation>非线性一致：%1 的“%2”返回“%3”之后，%4 的“%5”才开始，%4 却得到“%6”。</translation>
+    </message>
+    <message>
+        <source>Not linearizable: no order of the calls explains this reply: %1.</source>
+        <translation>非线性一致：这些调用的任何顺序都不能解释这个应答：%1。</translation>
+    </message>
+    <message>
+        <source>Not linearizable: no order of the calls explains all of these: %1.</source>
+        <translation>非线性一致：这些调用的任何顺序都不能同时解释以下应答：%1。</translation>
+    </message>
+    <message>
+        <source>a disk has lost data (%1)</source>
+        <translation>有磁盘丢失了数据（%1）</translation>
+    </message>
+    <message>
+        <source>the rule %1 is disabled</source>
+        <translation>规则 %1 已禁用</translation>
+    </message>
+    <message>
+        <source>the servers have the bugs of ZooKeeper %1</source>
+        <translation>服务器带有 ZooKeeper %1 的缺陷</translation>
+    </message>
+    <message>
+        <source>the servers have the bug %1</source>
+        <translation>服务器带有缺陷 %1</translation>
+    </message>
+    <message>
+        <source>That breaks ZooKeeper&apos;s promises, but in this run, %1.</source>
+        <translation>这违背了 ZooKeeper 的承诺，不过在这次运行中，%1。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper allows that: %2 had not applied write %3 yet, and %1&apos;s session saw nothing older than it had seen before.</source>
+        <translation>ZooKeeper 允许这样：%2 当时还没有应用 %3，而 %1 的会话也没有读到比之前更旧的数据。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper allows that: a sync asks no quorum, and %2 did not know that a new leader had committed %3. %1&apos;s session still never went back in time.</source>
+        <translation>ZooKeeper 允许这样：sync 不需要过半确认，而 %2 不知道新 leader 已经提交了 %3。%1 的会话仍然没有倒退。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper allows that: %1 sent its sync before write %3 was committed, so %2 did not wait for it. %1&apos;s session still never went back in time.</source>
+        <translation>ZooKeeper 允许这样：%1 发出 sync 时，%3 还没有提交，所以 %2 没有等它。%1 的会话仍然没有倒退。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper allows that: reads may lag behind the writes, and no session went back in time.</source>
+        <translation>ZooKeeper 允许这样：读可以落后于写，而且没有哪个会话倒退。</translation>
+    </message>
+    <message>
+        <source>A read-only server has shown a write from its log that no leader had committed.</source>
+        <translation>一台只读服务器返回了它日志中的一次写入，而这次写入没有被任何 leader 提交。</translation>
+    </message>
+    <message>
+        <source>no reply yet</source>
+        <translation>尚无应答</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>没有应答</translation>
+    </message>
+    <message>
+        <source>not judged</source>
+        <translation>不作判定</translation>
+    </message>
+    <message>
+        <source>%1, not judged</source>
+        <translation>%1，不作判定</translation>
+    </message>
+    <message>
+        <source>session ends: %1</source>
+        <translation>会话结束：%1</translation>
+    </message>
+    <message>
+        <source>cleanup: %1</source>
+        <translation>自动清理：%1</translation>
+    </message>
+    <message>
+        <source>%1, lost</source>
+        <translation>%1，已丢失</translation>
+    </message>
+    <message>
+        <source>%1 was created</source>
+        <translation>%1 已被创建</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <translation>%1 已被删除</translation>
+    </message>
+    <message>
+        <source>the children of %1 changed</source>
+        <translation>%1 的子节点变了</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 变了</translation>
+    </message>
+    <message>
+        <source>%1 exists</source>
+        <translation>%1 存在</translation>
+    </message>
+    <message>
+        <source>%1 has %2</source>
+        <translation>%1 下有 %2</translation>
+    </message>
+    <message>
+        <source>%1, next #%2</source>
+        <translation>%1，下一个编号 #%2</translation>
+    </message>
+    <message>
+        <source>At the start: %1</source>
+        <translation>初始状态：%1</translation>
+    </message>
+    <message>
+        <source>Linearizable: one order of the calls explains every reply.</source>
+        <translation>线性一致：这些调用存在一个顺序，能解释每个应答。</translation>
+    </message>
+    <message>
+        <source>Not checked: these calls have too many possible orders.</source>
+        <translation>未检查：这些调用可能的顺序太多。</translation>
+    </message>
+    <message>
+        <source>Not checked: the verdict would need calls or values that lie too far back.</source>
+        <translation>未检查：判定所需的调用或值太久远。</translation>
+    </message>
+    <message>
+        <source>%1 was notified that %2.</source>
+        <translation>%1 收到了通知：%2。</translation>
+    </message>
+    <message>
+        <source>The last calls: %1.</source>
+        <translation>最后几次调用：%1。</translation>
+    </message>
+    <message>
+        <source>Not linearizable: no order of the calls explains these %1 replies together.</source>
+        <translation>非线性一致：这些调用的任何顺序都不能同时解释这 %1 个应答。</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1，来自 %2</translation>
+    </message>
+    <message>
+        <source>The calls, as sent: %1.</source>
+        <translation>按发送顺序，各次调用是：%1。</translation>
+    </message>
+    <message>
+        <source>is notified</source>
+        <translation>收到通知</translation>
     </message>
 </context>
 <context>
@@ -18133,14 +18320,6 @@ Screenshots: %1, saved in %2</source>
         <translation>服务器按什么顺序应用写入？</translation>
     </message>
     <message>
-        <source>Three writes got the zxids 1.2, 1.3, and 1.4. S1 is far away, and has none of them yet.</source>
-        <translation>三次写入的 zxid 是 1.2、1.3 和 1.4。S1 离得远，还一个都没收到。</translation>
-    </message>
-    <message>
-        <source>S1 is behind, but it applies the writes in the same order: 1.2, then 1.3, and later 1.4.</source>
-        <translation>S1 虽然落后，应用写入的顺序却相同：先 1.2，再 1.3，之后才是 1.4。</translation>
-    </message>
-    <message>
         <source>What does the zxid decide?</source>
         <translation>zxid 决定什么？</translation>
     </message>
@@ -18547,10 +18726,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>C1 has seen zxid 1.3, and will reconnect to S2, which is at 1.4. C2 has seen 1.4, and will try S1, which is at 1.3.</source>
         <translation>C1 见过 zxid 1.3，将改连已到 1.4 的 S2。C2 见过 1.4，将改连还在 1.3 的 S1。</translation>
-    </message>
-    <message>
-        <source>S2 has accepted C1, whose zxid is smaller than its own. S1 has refused C2, whose zxid is larger.</source>
-        <translation>C1 的 zxid 比 S2 的小，S2 接受了它。C2 的 zxid 比 S1 的大，S1 拒绝了它。</translation>
     </message>
     <message>
         <source>Which client does a server refuse?</source>
@@ -20019,6 +20194,126 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Since ZooKeeper 3.10, a container that has never had a child is deleted after five minutes.</source>
         <translation>从 ZooKeeper 3.10 起，从未有过子节点的容器会在五分钟后被删除。</translation>
+    </message>
+    <message>
+        <source>A counter with versions: is a retry safe after a lost reply?</source>
+        <translation>带版本的计数器：应答丢失后，重试安全吗？</translation>
+    </message>
+    <message>
+        <source>Both clients tried to add 1. Each write named the version that its client had read, so only C1&apos;s succeeded.</source>
+        <translation>两个客户端都想加 1。每次写入都带上了各自读到的版本，所以只有 C1 的写入成功了。</translation>
+    </message>
+    <message>
+        <source>C2 tried again, and lost its connection. Next, it starts over: it reads, adds 1, and writes. What will the count be?</source>
+        <translation>C2 重试时连接断开了。接下来它从头再来：读取、加 1、写回。计数会是多少？</translation>
+    </message>
+    <message>
+        <source>The count is 2</source>
+        <translation>计数是 2</translation>
+    </message>
+    <message>
+        <source>A write that ends in a lost connection has failed.</source>
+        <translation>写入时连接断开，就说明写入失败了。</translation>
+    </message>
+    <message>
+        <source>The count is 3</source>
+        <translation>计数是 3</translation>
+    </message>
+    <message>
+        <source>C2 never got a reply. Does that tell it whether the write was committed?</source>
+        <translation>C2 没有收到应答。它能据此判断这次写入是否已提交吗？</translation>
+    </message>
+    <message>
+        <source>The count is 3 after two increments: C2 added twice. A version stops a race, but cannot say whose write succeeded.</source>
+        <translation>只想加两次，计数却是 3：C2 加了两遍。版本能防止并发覆盖，却不能说明成功的是谁的写入。</translation>
+    </message>
+    <message>
+        <source>The ready znode: can a worker read half of a new configuration?</source>
+        <translation>ready 节点：worker 会读到只更新了一半的配置吗？</translation>
+    </message>
+    <message>
+        <source>The master, C1, keeps a configuration in /f1 and /f2. The worker, C2, has found /ready and read /f1.</source>
+        <translation>C1 是 master，把配置保存在 /f1 和 /f2 中。C2 是 worker，它看到了 /ready，并读取了 /f1。</translation>
+    </message>
+    <message>
+        <source>Next, C1 deletes /ready and rewrites both znodes. Then C2 reads /f2. What will C2 have?</source>
+        <translation>接下来，C1 删除 /ready，并改写这两个 znode。然后 C2 读取 /f2。C2 会拿到什么？</translation>
+    </message>
+    <message>
+        <source>The old /f1 and the old /f2</source>
+        <translation>旧的 /f1 和旧的 /f2</translation>
+    </message>
+    <message>
+        <source>A client keeps reading from the state that it saw first.</source>
+        <translation>客户端会一直读它最初看到的那个状态。</translation>
+    </message>
+    <message>
+        <source>The old /f1 and the new /f2</source>
+        <translation>旧的 /f1 和新的 /f2</translation>
+    </message>
+    <message>
+        <source>An error, because /ready is gone</source>
+        <translation>一个错误，因为 /ready 不在了</translation>
+    </message>
+    <message>
+        <source>Deleting /ready locks the other znodes.</source>
+        <translation>删除 /ready 会锁住其他 znode。</translation>
+    </message>
+    <message>
+        <source>C2 checked /ready only once. What would tell it that /ready is gone?</source>
+        <translation>C2 只检查过一次 /ready。它怎样才能知道 /ready 不在了？</translation>
+    </message>
+    <message>
+        <source>C2 has half of each configuration, and does not know it. Every single call was correct.</source>
+        <translation>C2 拿到的配置新旧各半，自己却不知道。单看每一次调用，都是正确的。</translation>
+    </message>
+    <message>
+        <source>This time, C2 watches /ready. Next, C1 deletes it and rewrites /f2, and C2 reads /f2. What will C2 get first?</source>
+        <translation>这一次，C2 监听了 /ready。接下来，C1 删除它并改写 /f2，C2 再读取 /f2。C2 会先收到什么？</translation>
+    </message>
+    <message>
+        <source>The notification</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>The newer value of /f2</source>
+        <translation>/f2 更新后的值</translation>
+    </message>
+    <message>
+        <source>A notification can arrive after the data that it is about.</source>
+        <translation>通知可能比它所涉及的数据更晚到达。</translation>
+    </message>
+    <message>
+        <source>The notification and the reply come from the same server, on the same connection.</source>
+        <translation>通知和应答来自同一台服务器，走的是同一条连接。</translation>
+    </message>
+    <message>
+        <source>The notification comes before any reply that shows a later write, so C2 knows that it must start over.</source>
+        <translation>通知总是先于任何反映后续写入的应答到达，所以 C2 知道自己必须从头再读。</translation>
+    </message>
+    <message>
+        <source>S2 has accepted C1, whose zxid is smaller than its own. S1 has refused C2, whose zxid is larger, so C2 went elsewhere and still finds /b.</source>
+        <translation>C1 的 zxid 比 S2 的小，S2 接受了它。C2 的 zxid 比 S1 的大，被 S1 拒绝，于是 C2 换了服务器，仍能读到 /b。</translation>
+    </message>
+    <message>
+        <source>Three writes got the zxids 1.3, 1.4, and 1.5. S1 is far away, and has none of them yet.</source>
+        <translation>三次写入的 zxid 是 1.3、1.4 和 1.5。S1 离得远，还一个都没收到。</translation>
+    </message>
+    <message>
+        <source>S1 is behind, but it applies the writes in the same order. So C2 reads 1 and then 2, and never the other way around.</source>
+        <translation>S1 虽然落后，应用写入的顺序却相同。所以 C2 先读到 1，再读到 2，绝不会反过来。</translation>
+    </message>
+    <message>
+        <source>S1 is behind, but it applies the writes in the same order: 1.2, then 1.3, and later 1.4.</source>
+        <translation>S1 虽然落后，应用写入的顺序却相同：先 1.2，再 1.3，之后才是 1.4。</translation>
+    </message>
+    <message>
+        <source>S2 has accepted C1, whose zxid is smaller than its own. S1 has refused C2, whose zxid is larger.</source>
+        <translation>C1 的 zxid 比 S2 的小，S2 接受了它。C2 的 zxid 比 S1 的大，S1 拒绝了它。</translation>
+    </message>
+    <message>
+        <source>Three writes got the zxids 1.2, 1.3, and 1.4. S1 is far away, and has none of them yet.</source>
+        <translation>三次写入的 zxid 是 1.2、1.3 和 1.4。S1 离得远，还一个都没收到。</translation>
     </message>
 </context>
 <context>
@@ -27064,6 +27359,10 @@ Screenshots: %1, saved in %2</source>
         <source>Go to the start of your lecture</source>
         <translation>转到讲课的开头</translation>
     </message>
+    <message>
+        <source>Draws the history of the calls, and says whether it is linearizable</source>
+        <translation>画出客户端的调用记录，并判定是否线性一致</translation>
+    </message>
 </context>
 <context>
     <name>SituationText</name>
@@ -28509,10 +28808,6 @@ Screenshots: %1, saved in %2</source>
         <source>%1 are still there.</source>
         <translation>%1 都还在。</translation>
     </message>
-    <message>
-        <source>About %1</source>
-        <translation>看%1</translation>
-    </message>
 </context>
 <context>
     <name>Verdict</name>
@@ -28653,8 +28948,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 无法连接：能访问到的服务器都没有 leader。</translation>
     </message>
     <message>
-        <source>%1 is frozen, so its request waits until it thaws.</source>
-        <translation>%1 被冻结了，请求要等解冻后才能继续。</translation>
+        <source>%1 is frozen, so it gets no reply until it thaws.</source>
+        <translation>%1 被冻结了，要等解冻后才能收到应答。</translation>
     </message>
     <message>
         <source>%1 is connected to %2.</source>
@@ -30941,8 +31236,8 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么 %1 的 %2 请求用了 %3？</translation>
     </message>
     <message>
-        <source>%1 is discarding the writes that %2 does not have.</source>
-        <translation>%1 正在丢弃 %2 没有的写入。</translation>
+        <source>%1 has to discard the writes that %2 does not have.</source>
+        <translation>%1 必须丢弃 %2 没有的写入。</translation>
     </message>
     <message>
         <source>A committed write is not on %1&apos;s disk yet.</source>
@@ -34272,10 +34567,6 @@ Screenshots: %1, saved in %2</source>
         <translation>等待 %1</translation>
     </message>
     <message>
-        <source>ping</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
         <source>session timeout: %1</source>
         <translation>会话超时：%1</translation>
     </message>
@@ -34338,10 +34629,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Leader %1</source>
         <translation>leader %1</translation>
-    </message>
-    <message>
-        <source>already out</source>
-        <translation>已出局</translation>
     </message>
     <message>
         <source>The explanation names this.</source>
@@ -34448,10 +34735,6 @@ Screenshots: %1, saved in %2</source>
         <translation>已有 %1，需要 %2</translation>
     </message>
     <message>
-        <source>picks %1</source>
-        <translation>选定 %1</translation>
-    </message>
-    <message>
         <source>gets %1</source>
         <translation>接收 %1</translation>
     </message>
@@ -34470,10 +34753,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>itself</source>
         <translation>自己</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>淘汰</translation>
     </message>
     <message>
         <source>has %1</source>
@@ -35655,10 +35934,6 @@ Screenshots: %1, saved in %2</source>
         <translation>读写</translation>
     </message>
     <message>
-        <source>Write %1: %2</source>
-        <translation>写请求 %1：%2</translation>
-    </message>
-    <message>
         <source>knows of the commit</source>
         <translation>已得知提交</translation>
     </message>
@@ -35693,6 +35968,185 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1: not committed</source>
         <translation>%1：未提交</translation>
+    </message>
+    <message>
+        <source>round %1: too old</source>
+        <translation>第 %1 轮：已过时</translation>
+    </message>
+    <message>
+        <source>The new leader, %1, has committed its whole log, up to %2.</source>
+        <translation>新 leader %1 已提交它的全部日志，直到 %2。</translation>
+    </message>
+    <message>
+        <source>stalled</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>%1 on every server</source>
+        <translation>每台服务器都有 %1</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>sent: create</source>
+        <translation>已发送：create</translation>
+    </message>
+    <message>
+        <source>lists the line</source>
+        <translation>列出队列</translation>
+    </message>
+    <message>
+        <source>sent: delete</source>
+        <translation>已发送：delete</translation>
+    </message>
+    <message>
+        <source>sets a watch</source>
+        <translation>设置监听</translation>
+    </message>
+    <message>
+        <source>its whole log</source>
+        <translation>全部日志</translation>
+    </message>
+    <message>
+        <source>has committed</source>
+        <translation>已提交它的</translation>
+    </message>
+    <message>
+        <source>refused: %1 came first</source>
+        <translation>被拒绝：%1 先到</translation>
+    </message>
+    <message>
+        <source>asks who leads</source>
+        <translation>询问谁是 leader</translation>
+    </message>
+    <message>
+        <source>forwarded to %1</source>
+        <translation>已转发给 %1</translation>
+    </message>
+    <message>
+        <source>%1 say</source>
+        <translation>%1 台称</translation>
+    </message>
+    <message>
+        <source>link %1 takes %2</source>
+        <translation>链路 %1 延迟 %2</translation>
+    </message>
+    <message>
+        <source>Commit of %1</source>
+        <translation>%1 的提交</translation>
+    </message>
+    <message>
+        <source>%1 replied.</source>
+        <translation>应答来自 %1。</translation>
+    </message>
+    <message>
+        <source>It saw write %1.</source>
+        <translation>它看到的是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 had not applied write %2.</source>
+        <translation>%1 当时还没有应用 %2。</translation>
+    </message>
+    <message>
+        <source>This reply is part of the conflict.</source>
+        <translation>这个应答是冲突的一部分。</translation>
+    </message>
+    <message>
+        <source>%1 is notified</source>
+        <translation>%1 收到通知</translation>
+    </message>
+    <message>
+        <source>Place %1 in the order</source>
+        <translation>顺序中的第 %1 位</translation>
+    </message>
+    <message>
+        <source>notified:</source>
+        <translation>收到通知：</translation>
+    </message>
+    <message>
+        <source>Each call seems to take effect at its green point, between its request and its reply.</source>
+        <translation>每次调用都像是在它的绿点处瞬间生效，绿点位于请求与应答之间。</translation>
+    </message>
+    <message>
+        <source>Not linearizable: no order explains the red calls.</source>
+        <translation>非线性一致：任何顺序都不能解释红色的调用。</translation>
+    </message>
+    <message>
+        <source>What the clients saw</source>
+        <translation>客户端看到了什么</translation>
+    </message>
+    <message>
+        <source>Each call of a client will be a bar here, from its request to its reply.</source>
+        <translation>客户端的每次调用都会在这里画成一根横条，从请求到应答。</translation>
+    </message>
+    <message>
+        <source>Fold servers</source>
+        <translation>折叠服务器</translation>
+    </message>
+    <message>
+        <source>Unfold servers</source>
+        <translation>展开服务器</translation>
+    </message>
+    <message>
+        <source>Fold</source>
+        <translation>折叠</translation>
+    </message>
+    <message>
+        <source>Unfold</source>
+        <translation>展开</translation>
+    </message>
+    <message>
+        <source>Shows what the clients saw, and whether it is linearizable</source>
+        <translation>显示客户端看到了什么，以及是否线性一致</translation>
+    </message>
+    <message>
+        <source>Shows the messages behind these calls</source>
+        <translation>显示这些调用背后的消息</translation>
+    </message>
+    <message>
+        <source>A real server does not report the calls of its clients.</source>
+        <translation>真实的服务器不会报告客户端的调用。</translation>
+    </message>
+    <message>
+        <source>%1 refuses %2, which is ahead</source>
+        <translation>%1 拒绝了更超前的 %2</translation>
+    </message>
+    <message>
+        <source>Each call seems to take effect at its green point. Without a reply, that may be after its bar.</source>
+        <translation>每次调用都像是在它的绿点处瞬间生效。没有应答的调用，绿点可以在横条之后。</translation>
+    </message>
+    <message>
+        <source>picks epoch %1</source>
+        <translation>选定 epoch %1</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <comment>epoch</comment>
+        <translation>新</translation>
+    </message>
+    <message>
+        <source>last ping</source>
+        <translation>上次心跳</translation>
+    </message>
+    <message>
+        <source>applied up to %1</source>
+        <translation>已应用到 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>+%n writes</source>
+        <translation>
+            <numerusform>+%n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>late ACK</source>
+        <translation>迟到的 ACK</translation>
+    </message>
+    <message>
+        <source>beaten</source>
+        <translation>已落败</translation>
     </message>
 </context>
 <context>
@@ -38014,15 +38468,6 @@ and judge it by its requests, znodes and watches</source>
         <translation>已检查：程序是否及时退出、退出码为 0、没有未捕获的异常，并且没有输出 FAIL: 行。</translation>
     </message>
     <message>
-        <source>Says why something in a run is as it is, what happens next, and what
-would change that. SUBJECT is a server (S2), a client (C1), a link
-(S1-S2), a zxid (1.4), or a path. Without one, it gives the result of the
-latest experiment, and explains the ensemble.</source>
-        <translation>说明运行中的某样东西为什么是这样、接下来会发生什么，以及怎样
-才能改变。SUBJECT 是服务器（S2）、客户端（C1）、链路（S1-S2）、
-zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解释整个集群。</translation>
-    </message>
-    <message>
         <source>Result so far: %1</source>
         <translation>目前的结果：%1</translation>
     </message>
@@ -38145,6 +38590,25 @@ lecture&apos;s questions instead, unless --branch is given.</source>
         <translation>生成给学生的练习题：运行的各个步骤，选票、zxid 和 ACK 的填空，
 以及课程中的问题。如果文档是备好的一堂课，则改为列出
 这堂课的问题，除非指定了 --branch。</translation>
+    </message>
+    <message>
+        <source>No client has made a call yet.</source>
+        <translation>还没有客户端发起过调用。</translation>
+    </message>
+    <message>
+        <source>%1 is notified that %2</source>
+        <translation>%1 收到通知：%2</translation>
+    </message>
+    <message>
+        <source>Says why something in a run is as it is, what happens next, and what
+would change that. SUBJECT is a server (S2), a client (C1), a link
+(S1-S2), a zxid (1.4), or a path. Without one, it gives the result of the
+latest experiment, and explains the ensemble. The subject history lists
+what the clients saw, and says whether that is linearizable.</source>
+        <translation>说明运行中的某样东西为什么是这样、接下来会发生什么，以及怎样
+才能改变。SUBJECT 是服务器（S2）、客户端（C1）、链路（S1-S2）、
+zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解释整个集群。
+SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性一致。</translation>
     </message>
 </context>
 <context>
@@ -38730,6 +39194,10 @@ lecture&apos;s questions instead, unless --branch is given.</source>
     <message>
         <source>Try a repair, or play on to see what happens.</source>
         <translation>可以试着修复，或继续播放看看结果。</translation>
+    </message>
+    <message>
+        <source>since the last action</source>
+        <translation>自上一个操作起</translation>
     </message>
 </context>
 <context>
@@ -43650,7 +44118,7 @@ Challenges won: %3 of %4. Your progress is stored only on this device.</source>
     </message>
 </context>
 <context>
-    <name>zab::TopicButtons</name>
+    <name>zab::TopicMenu</name>
     <message>
         <source>Your answer</source>
         <translation>你的答案</translation>

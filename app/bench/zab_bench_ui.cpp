@@ -3,6 +3,7 @@
 #include "app/bench/zab_bench.h"
 #include "app/desktop/bench_figures.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/calls/history_verdict.h"
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
 #include "engine/teaching/explain/subject_explanation.h"
@@ -185,6 +186,31 @@ QJsonObject explanations(EventId events) {
             {"decidingActionsMilliseconds", decidingActions()}};
 }
 
+/// Times the history and its verdict for a hundred runs of fifty calls, and under traffic that lasts an hour if
+/// `events` is 1,000,000.
+QJsonObject histories(EventId events) {
+    std::map<HistoryVerdict::Kind, int> verdicts;
+    const auto timeVerdict = [&verdicts](const Lab& lab) {
+        return millisecondsOf([&] { ++verdicts[verdictOn(callHistoryOf(lab.trace()), lab.trace(), {}).kind]; });
+    };
+    std::vector<double> ofFifty;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Script script = benchCalls(seed);
+        Lab lab(script.scenario);
+        carryOutForBench(script, lab);
+        ofFifty.push_back(timeVerdict(lab));
+    }
+    const Script traffic = benchScript("servers 5\nstart all\nrun 1s\ntraffic on\nrun " +
+                                       std::to_string(events * 3600 / 1'000'000) + "s\n");
+    Lab lab(traffic.scenario);
+    carryOutForBench(traffic, lab);
+    const double underTraffic = timeVerdict(lab);
+    return {{"fiftyCallsMilliseconds", medianAndWorst(ofFifty)},
+            {"underTrafficMilliseconds", underTraffic},
+            {"notLinearizable", verdicts[HistoryVerdict::Kind::NotLinearizable]},
+            {"notChecked", verdicts[HistoryVerdict::Kind::NotChecked]}};
+}
+
 /// Returns the measurements of the zablab next to this program. If that fails, `problem` says why.
 QJsonObject measureWindow(EventId events, QString& problem) {
     const QString program =
@@ -224,6 +250,7 @@ UiBench benchUi(EventId events) {
     same = same && hours["seek"]["sameState"].toBool();
     out["longRun"] = hours;
     out["explain"] = explanations(events);
+    out["history"] = histories(events);
     QString problem;
     const QJsonObject window = measureWindow(events, problem);
     for (auto part = window.begin(); part != window.end(); ++part) out[part.key()] = part.value();

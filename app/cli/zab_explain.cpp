@@ -3,6 +3,7 @@
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_opened_run.h"
 #include "app/cli/common/zab_syntax.h"
+#include "app/cli/history_printer.h"
 #include "app/cli/zab_commands.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/words.h"
@@ -35,7 +36,8 @@ const Syntax<ExplainWords>& explainSyntax() {
                                      "Says why something in a run is as it is, what happens next, and what\n"
                                      "would change that. SUBJECT is a server (S2), a client (C1), a link\n"
                                      "(S1-S2), a zxid (1.4), or a path. Without one, it gives the result of the\n"
-                                     "latest experiment, and explains the ensemble."),
+                                     "latest experiment, and explains the ensemble. The subject history lists\n"
+                                     "what the clients saw, and says whether that is linearizable."),
         .options =
             {
                 {"--at", "POINT",
@@ -260,6 +262,17 @@ private:
     std::vector<std::pair<Answer, Outlook>> m_answers;
 };
 
+/// Returns false if the run has no such subject.
+bool printExplanation(const Batch& still, const ExplainWords& read) {
+    const std::optional<Subject> subject = read.subject ? subjectNamed(*read.subject, *still.copyOfRun) : Subject();
+    const std::vector<Answer> answers = subject ? explain(*still.copyOfRun, *subject) : std::vector<Answer>();
+    if (answers.empty()) return false;
+    const ExplanationPrinter printer(still, *subject, answers);
+    if (read.isJson) platform::print(stdout, QJsonDocument(printer.json()).toJson().toStdString());
+    else platform::ConsoleStream(stdout) << printer.text();
+    return true;
+}
+
 }  // namespace
 
 QString explainHelp() { return helpOf(explainSyntax()); }
@@ -273,15 +286,14 @@ int explainFile(const QStringList& words, Language& texts) {
     opened.run->goTo(*place);
     const Batch& still = opened.run->withCopyOfRun();
     if (!read.language.isEmpty()) texts.use(read.language);
-    const std::optional<Subject> subject = read.subject ? subjectNamed(*read.subject, *still.copyOfRun) : Subject();
-    const std::vector<Answer> answers = subject ? explain(*still.copyOfRun, *subject) : std::vector<Answer>();
-    if (answers.empty())
+    if (read.subject.value_or(QString()).trimmed().compare(u"history", Qt::CaseInsensitive) == 0) {
+        if (read.isJson) platform::print(stdout, QJsonDocument(historyJson(still)).toJson().toStdString());
+        else platform::ConsoleStream(stdout) << historyText(still);
+    } else if (!printExplanation(still, read)) {
         return badInput(QCoreApplication::translate(
                             "zab", "'%1' is not a server, client, link, write or znode of this run at this point.")
                             .arg(read.subject.value_or(QString()).left(80)));
-    const ExplanationPrinter printer(still, *subject, answers);
-    if (read.isJson) platform::print(stdout, QJsonDocument(printer.json()).toJson().toStdString());
-    else platform::ConsoleStream(stdout) << printer.text();
+    }
     for (const BranchFailure& remark : opened.run->remarks())
         platform::ConsoleStream(stderr) << printable(sentenceOf(remark)) << '\n';
     if (opened.damage) return badInput(damageSentence(*opened.damage));

@@ -84,6 +84,7 @@ QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeT
     std::map<QString, std::vector<BenchMoment>> runs;
     runs["load"] = benchMoments(benchRun(15, 256), frames, 50, kBenchPackets);
     runs["traffic"] = benchTraffic(frames);
+    runs["calls"] = benchMoments(benchCalls(1), frames, 1);
     runs["election"] = benchMoments(benchScript("servers 15\nstart all\n"), frames, 5);
     runs["lock"] = benchMoments(
         benchScript(

@@ -25,8 +25,8 @@ void awaitTicks() {
 
 }  // namespace
 
-Camera::Camera(QWidget& window, const TraceFeed& feed)
-    : m_window(window), m_feed(feed), m_gif(window.size()), m_pointer(window.width() / 4, window.height() / 4) {
+Camera::Camera(QWidget& window, const TraceFeed& feed, const QRect& area)
+    : m_window(window), m_feed(feed), m_area(area), m_gif(area.size()), m_pointer(area.center()) {
     AnimationTimer::hold();
     AnimationTimer::skip(std::chrono::minutes(1));  // How long ago the earlier steps were must not matter.
     catchUp();
@@ -64,7 +64,7 @@ std::optional<QByteArray> Camera::finish() {
 void Camera::takeFrame() {
     AnimationTimer::skip(std::chrono::milliseconds(kFrameMs));
     catchUp();
-    QImage frame = m_window.grab().toImage().convertToFormat(QImage::Format_RGB32);
+    QImage frame = m_window.grab(m_area).toImage().convertToFormat(QImage::Format_RGB32);
     drawPointer(frame);
     if (frame != m_shown) {
         writeShown();
@@ -93,7 +93,7 @@ void Camera::drawPointer(QImage& frame) const {
     constexpr int kRingMs = 440;  // The ring ends before the pointer moves on.
     QPainter painter(&frame);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.translate(m_pointer);
+    painter.translate(m_pointer - m_area.topLeft());
     if (m_pressedAtMs && m_lengthMs - *m_pressedAtMs < kRingMs) {
         const double done = static_cast<double>(m_lengthMs - *m_pressedAtMs) / kRingMs, radius = 14 + 22 * done;
         painter.setPen(QPen(QColor(0xb0, 0x1e, 0x6e, qRound(255 * (1 - done * done))), 4));

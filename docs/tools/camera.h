@@ -18,7 +18,7 @@ public:
     static constexpr int kFrameMs = 40;
 
     /// The engine behind `feed` must run in the window's thread.
-    Camera(QWidget& window, const TraceFeed& feed);
+    Camera(QWidget& window, const TraceFeed& feed, const QRect& area);
 
     int lengthMs() const { return m_lengthMs; }
     void film(int milliseconds);
@@ -35,6 +35,7 @@ private:
 
     QWidget& m_window;
     const TraceFeed& m_feed;
+    QRect m_area;  ///< Only this part of the window is filmed.
     GifWriter m_gif;
     bool m_isEncoded = true;
     QImage m_shown;  ///< It is written once the next different frame tells how long it stays.

@@ -63,10 +63,11 @@ public:
         rest();
     }
 
-    /// The film starts at the first of its steps. The other steps would skip time, so they cannot follow.
+    /// The film shows the picture and the caption, and starts at the first of its steps. The other steps would skip
+    /// time, so they cannot follow.
     void takeForFilm(const QString& word, const QString& value) {
         const std::map<QString, std::function<void()>> steps{
-            {"click", [&] { clickOn(widget(value), widget(value).rect().center()); }},
+            {"start", [&] { action(value.toStdString()).trigger(); }},
             {"power", [&] { clickOn(stage(), powerButton(value)); }},
             {"until", [&] { filmUntil(value); }},
         };
@@ -74,13 +75,16 @@ public:
         demand(steps.contains(word), word);
         if (!m_camera) {
             stage().setAnimated(true);
-            m_camera.emplace(*m_window, m_window->feed());
+            const auto placeOf = [this](const QWidget& part) {
+                return QRect(part.mapTo(m_window.get(), QPoint()), part.size());
+            };
+            m_camera.emplace(*m_window, m_window->feed(), placeOf(stage()) | placeOf(widget("caption")));
         }
         steps.at(word)();
     }
 
     bool saveFilm(const QString& path) {
-        if (!m_camera) giveUp(QStringLiteral("A GIF needs one of the steps click, power and until."));
+        if (!m_camera) giveUp(QStringLiteral("A GIF needs one of the steps start, power and until."));
         const std::optional<QByteArray> gif = m_camera->finish();
         return gif && !files::writeFile(path.toStdString(), gif->toStdString(), {.syncs = false});
     }

@@ -23,13 +23,18 @@ inBrowsers((test) => {
             await tab.until((state) => state.step > before.step);
             await tab.rest();
         }
-        await tab.click("topic.sessions");
+        for (let skipped = 0; skipped < 2; ++skipped) {
+            const before = await tab.state();
+            await tab.press("Shift+T");
+            await tab.until((state) => state.caption !== before.caption);
+        }
+        await tab.press("Shift+T");
         await tab.until((state) => state.caption.startsWith("The sessions of C1, C2, and C3 survived"));
         await tab.press("Shift+T");
         await tab.until((state) => state.caption.startsWith("C1 still holds /lock") && state.view === "locks");
 
         const answer = "Yes, <b>it</b> does.";
-        await tab.click("topic.edit");
+        await tab.press("e");
         await until(() => tab.page.evaluate(() => document.activeElement.inputMode === "text"), "the editor");
         await tab.page.keyboard.type("Does the lock survive?");
         await tab.press("Tab");

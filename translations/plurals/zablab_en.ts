@@ -136,6 +136,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>+%n writes</source>
+        <translation>
+            <numerusform>+%n write</numerusform>
+            <numerusform>+%n writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n calls waiting</source>
         <translation>
             <numerusform>%n call waiting</numerusform>

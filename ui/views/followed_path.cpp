@@ -3,19 +3,11 @@
 
 #include "engine/simulator/world/command.h"
 #include "ui/views/kit/leftovers.h"
+#include "ui/views/kit/znode_facts.h"
 
 #include <algorithm>
 
 namespace zab {
-
-bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
-    const auto isWithin = [path](const std::string& top) { return path == top || path.starts_with(top + '/'); };
-    const auto ownsIt = [&](const RecipeView& recipe) {
-        return isChain(recipe.kind) ? isWithin(recipe.path) : path.starts_with(recipe.path + '/');
-    };
-    return path.size() > 1 && !isWithin("/zookeeper") && path.find("/_c_") == path.npos &&
-           std::ranges::none_of(cluster.recipes, ownsIt);
-}
 
 std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected) {
     if (cluster.isReal()) return followed;

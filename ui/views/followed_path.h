@@ -6,9 +6,6 @@
 
 namespace zab {
 
-/// The root, ZooKeeper's own znodes and those of recipes are never adopted by the toolbar or the cards.
-bool isUsersZnode(const ClusterView& cluster, std::string_view path);
-
 /// Returns the followed path if the server cards should have a line for it, and otherwise an empty one.
 std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected);
 

@@ -9,21 +9,24 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/countdown.h"
-#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"
 #include "ui/views/logs/logs_view.h"
+#include "ui/views/names_left_out.h"
 #include "ui/views/overview/overview_layout.h"
 #include "ui/views/overview/overview_view.h"
 #include "ui/views/question_steps.h"
 #include "ui/views/roster/roster_cards.h"
 #include "ui/views/roster/wires.h"
+#include "ui/views/roster/write_at_stake.h"
+#include "ui/views/sequence/history_view.h"
+#include "ui/views/sequence/sequence_controls.h"
 #include "ui/views/sequence/sequence_view.h"
+#include "ui/views/subject_of.h"
 #include "ui/views/time_mark.h"
 #include "ui/views/tree/tree_view.h"
 #include "ui/views/writes/writes_view.h"
-#include "ui/words/narration/step_caption.h"
 #include "ui/words/text/event_text.h"
 
 namespace zab {
@@ -76,6 +79,9 @@ constexpr ViewSpec kViewSpecs[] = {
     {ViewKind::Sequence, Staging::WithoutBadge, QT_TRANSLATE_NOOP("ViewText", "Sequence"), "Alt+Shift+8", nullptr,
      drawSequence, isSimulatedSource,
      QT_TRANSLATE_NOOP("ViewText", "A real server does not report its messages. The timeline shows what is known.")},
+    {ViewKind::History, Staging::Nothing, QT_TRANSLATE_NOOP("ViewText", "What the clients saw"), "Alt+Shift+H",
+     drawHistory, nullptr, isSimulatedSource,
+     QT_TRANSLATE_NOOP("ViewText", "A real server does not report the calls of its clients.")},
 };
 static_assert(hasRowForEachKind(kViewSpecs));
 
@@ -103,6 +109,9 @@ void drawAloneWithBadge(Canvas& canvas, const ViewSpec& spec, const ViewInput& i
     if (hasFooter) besideMark.adjust(drawViolations(canvas, in, besideMark), 0, 0, 0);
     if (badgeWidth(canvas, in) > besideMark.width() || drawBadge(canvas, in, besideMark) == 0)
         drawBadge(canvas, in, line);
+    drawNamesLeftOut(
+        canvas, in,
+        {line, line.translated(0, -0.8), lineOf(area, 0, kHeadingHeight), lineOf(area, kHeadingHeight, 1.5)});
 }
 
 /// A badge that is too long for the footer begins below the cards, unless chips are there.
@@ -123,7 +132,12 @@ void drawWithRoster(Canvas& canvas, const ViewSpec& spec, const ViewInput& in, c
     spec.drawBesideRoster(canvas, in, roster);
     if (spec.staging == Staging::OtherClients) vacateRowsOfDrawnClients(canvas, roster);
     if (spec.kind == ViewKind::Tree || spec.kind == ViewKind::Logs) drawPacketsBesideRoster(canvas, in, roster);
-    drawRoster(canvas, in, roster);
+    // A sequence has the whole story of each write in its lanes.
+    drawRoster(canvas, in, roster,
+               spec.kind == ViewKind::Sequence ? std::vector<Zxid>() : undrawnWritesAtStake(canvas, in));
+    drawNamesLeftOut(canvas, in,
+                     {roster.footer, roster.chipLine, roster.heading, lineOf(roster.below, 0, 1.5), roster.columnHeads,
+                      roster.title, roster.summary, roster.heading.translated(0, -0.6)});
 }
 
 Scaling scalingOf(ViewKind kind, const StageOptions& options) {
@@ -132,7 +146,9 @@ Scaling scalingOf(ViewKind kind, const StageOptions& options) {
 }
 
 /// These views exist to show many details at once, so no lesson can leave one out of them.
-bool showsAllDetails(ViewKind kind) { return kind == ViewKind::All || kind == ViewKind::Sequence; }
+bool showsAllDetails(ViewKind kind) {
+    return kind == ViewKind::All || kind == ViewKind::Sequence || kind == ViewKind::History;
+}
 
 /// The room of the details that are left out goes to the rest.
 double zoomOfPlainView(ViewKind kind, const ViewInput& in, const Theme& theme, QSizeF size) {
@@ -213,12 +229,8 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
         everything.details = {};
         return buildView(kind, cluster, trace, everything, theme, size);
     }
-    // In a motion, a focus that jumps at every step would only flicker.
-    const bool isRoutine = cluster.traffic.isOn && cluster.subject.isOfLoad;
-    const bool flickers = (isPlain && cluster.playing) || (isRoutine && (cluster.playing || options.isFile));
-    const Event* focus = flickers ? nullptr : focusOf(cluster, trace, kind);
-    ViewInput in{tidied ? *tidied : cluster, trace, options, focus, hasLeftovers};
-    in.followed = followedWriteOf(in);
+    ViewInput in{tidied ? *tidied : cluster, trace, options, hasLeftovers};
+    in.subject = subjectOf(in, kind);
     StageScene scene = sceneOfView(kind, in, theme, size, isPlain ? zoomOfPlainView(kind, in, theme, size) : 1);
     if (!in.shows(Detail::Power))
         std::erase_if(scene.things, [](const ShapeGroup& thing) { return thing.target.kind == HitKind::Power; });
@@ -256,6 +268,7 @@ StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& clu
             if (isTimeMark(thing) && i != (kinds.size() > 2 ? 2U : 0U)) continue;
             thing.translate(pane.topLeft());
             if (!thing.key.isEmpty()) thing.key += keys::pane(i);
+            if (!thing.parent.isEmpty()) thing.parent += keys::pane(i);
             all.things.push_back(std::move(thing));
         }
     }

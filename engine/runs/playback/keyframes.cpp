@@ -34,10 +34,14 @@ std::vector<std::int64_t> keyframeSteps(const Lab& lab, EventId first) {
     if (trace.size() - first > kLongestStretch || first < trace.firstKept()) return {};
     std::vector<std::int64_t> moments, beforeHops;
     EventId firstUnseen = first;
+    SimTime lastTime = trace.has(first) ? trace.at(first).time : SimTime();
     for (EventId id = first; id < trace.size(); ++id) {
         const Event& e = trace.at(id);
         if (isNoise(e)) continue;
         const std::int64_t step = lab.stepOf(id);
+        // Otherwise, a countdown would vanish with most of its time left.
+        const bool endsWait = e.time - std::exchange(lastTime, e.time) > sec(1);
+        if (endsWait && step - 1 > (moments.empty() ? lab.stepOf(first) : moments.back())) moments.push_back(step - 1);
         if (e.kind == EventKind::PacketDelivered && e.cause >= firstUnseen && !moments.empty()) {
             beforeHops.push_back(moments.back());
             firstUnseen = id;

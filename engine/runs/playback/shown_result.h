@@ -9,6 +9,8 @@
 
 namespace zab {
 
+struct CallHistory;
+
 struct ShownResult {
     /// The answers are true of the lab as it is now.
     ShownResult(const Lab& lab, ResultChoice made);
@@ -27,6 +29,8 @@ struct ShownResult {
     ResultChoice choice;
     std::vector<ChangeLine> answers;
     std::vector<ChangeLine> chosen;  ///< This is empty unless the lecturer has chosen a topic or a line.
+    /// The calls of a question whose answer lies in their order. For any other result, this is null.
+    std::shared_ptr<const CallHistory> calls;
 };
 
 /// Names a line in ResultChoice::line, whatever its language, its place in the list and its measured values.

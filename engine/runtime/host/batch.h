@@ -66,6 +66,7 @@ struct Progress {
     bool keepsCaption = false;  ///< A lesson plays, and its steps go by too fast to read about them.
     std::optional<StepSubject> told;   ///< While a run plays, the caption is about this step, which may not be the last.
     std::optional<Asking> asking;
+    AskedQuestion question;             ///< This is a lesson's question or the lecturer's own.
     std::optional<Attempt> attempt;     ///< in a challenge
     std::vector<Clause> result;         ///< of the experiment, as it is true now; empty while the caption has a step to tell
     std::shared_ptr<const ShownResult> shownResult;   ///< This is null unless the caption is the result of an experiment.
@@ -81,6 +82,11 @@ struct Progress {
     std::optional<GatewayState> gateway;   ///< while it is open
     bool operator==(const Progress&) const = default;
 };
+
+/// A lesson's question has been asked, and its answer is not revealed yet.
+inline bool hasOpenQuestion(const Progress& progress) {
+    return progress.asks || (progress.asking && progress.asking->stage != Asking::Stage::Revealed);
+}
 
 /// The run as it is now. The trace shares its events with the engine's, so none is copied.
 struct Batch {

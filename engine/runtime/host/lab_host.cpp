@@ -363,6 +363,7 @@ Progress LabHost::progressOf(int branch) {
     if (p.keepsLessonLook) p.details = kept->details, p.keptView = kept->view;
     addResult(branch, p);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
+    addQuestion(branch, p);
     noteWhatLiesAhead(its, m_branches.run(branch).lab, p);
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
     if (const LockStep* both = m_branches.both()) p.comparison = {other, m_playback.alignment(), m_branches.parting(), both->meeting()};
@@ -381,6 +382,7 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, BadgePicker& badges) {
     view->run += run << 32U;   // each document is a run of its own, and so is what follows a change in the past
     for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.progress = progressOf(branch);
+    view->question = batch.progress.question;
     if (batch.progress.shownResult) batch.progress.shownResult->bringForward(*view);
     batch.view = std::move(view);
     const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();

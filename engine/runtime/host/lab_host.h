@@ -110,6 +110,7 @@ private:
     void hear(Notice said);
     void addMovement(Batch& batch);
     void addResult(int branch, Progress& p);
+    void addQuestion(int branch, Progress& p);
     void broken(const std::string& what);
     void handOver();
     Progress progressOf(int branch);

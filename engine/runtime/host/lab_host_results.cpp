@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // LabHost tells the window the result of an experiment, and what the lecturer has chosen for it.
+#include "engine/runs/document/bookmark_texts.h"
 #include "engine/runs/document/result_choices.h"
+#include "engine/runs/playback/question_calls.h"
 #include "engine/runs/playback/shown_result.h"
 #include "engine/runtime/host/lab_host.h"
+#include "engine/simulator/calls/call_history.h"
 #include "engine/simulator/lab/step_tracker.h"
 
 namespace zab {
@@ -43,6 +46,27 @@ void LabHost::addResult(int branch, Progress& p) {
     p.shownResult = offered;
     p.highlights = offered->items();
     if (!p.choosesView) p.view = offered->view().value_or(p.view);
+}
+
+void LabHost::addQuestion(int branch, Progress& p) {
+    const Lab& lab = m_branches.run(branch).lab;
+    const Trace& trace = lab.trace();
+    p.question.isOpen = hasOpenQuestion(p);
+    if (p.branch.tells || p.attempt || !hasOwnQuestions(p.branch)) return;
+    const std::vector<OwnQuestion> questions =
+        ownQuestionsOf(resultsOf(trace, p.start.step, p.branch), trace, p.branch);
+    const auto asked = std::ranges::find_if(questions, [step = lab.step()](const OwnQuestion& question) {
+        return !question.text.empty() && question.start.step <= step && step <= question.end;
+    });
+    if (asked == questions.end()) return;
+    const Verdict* answer = asked->lastAnswer();
+    p.question = {firstEventOf(*asked, trace), !answer || lab.step() < answer->step};
+    if (!isAboutOrderOfCalls(*asked, trace, lab.scenario()) || m_branches.both() || lab.world().traffic().isOn) return;
+    if (!p.choosesView && !(p.shownResult && p.shownResult->view())) p.view = ViewKind::History;
+    if (!p.shownResult) return;
+    ShownResult told = *p.shownResult;
+    told.calls = std::make_shared<const CallHistory>(callHistoryOf(trace, p.question.first));
+    p.shownResult = std::make_shared<const ShownResult>(std::move(told));
 }
 
 }  // namespace zab

@@ -36,7 +36,8 @@ bool isShownIn(ViewKind view, const StepSubject& step) {
         case ViewKind::Logs: return isAny({Synchronize, CatchUp, Serve, Proposed, Committed});
         case ViewKind::Tree: return isAny({Serve, Expiry, SessionEnd, WatchFired, Notified, Callback});
         case ViewKind::Locks: return isAny({Expiry, Recipe, WatchFired});
-        case ViewKind::Cap: return false;  // it shows lookups, and no step of the protocol
+        case ViewKind::History:
+        case ViewKind::Cap: return false;  // They show calls and lookups, and no step of the protocol.
         default: return isAny({Notice, Join, Serve, Expiry, Committed});
     }
 }

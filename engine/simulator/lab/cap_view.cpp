@@ -55,6 +55,14 @@ CapClientView clientView(const World& world, const ServiceObserver& observer, Cl
     return v;
 }
 
+/// A consumer has its place from the moment it watches a service, before its first lookup.
+bool discovers(const World& world, ClientId id) {
+    const Recipes& recipes = world.clients()[static_cast<std::size_t>(id.value - 1)]->client.recipes();
+    for (std::size_t i = 0; i < recipes.size(); ++i)
+        if (recipes.options(i).role == RecipeRole::Discover) return true;
+    return false;
+}
+
 bool takesPart(const World& world, const CapClientView& c) {
     if (c.at || !c.provides.empty() || c.every.us > 0 || c.fetched) return true;
     const Client::State state = world.clients()[static_cast<std::size_t>(c.id.value - 1)]->client.state();
@@ -83,8 +91,8 @@ CapView buildCap(const World& world, const ServiceObserver& observer) {
         const ClientId id{i};
         CapClientView c = clientView(world, observer, id);
         c.addresses = std::move(addresses[id]);
-        if (!c.at && !world.service(id)) continue;
-        if (!takesPart(world, c)) continue;
+        const bool hasPlace = (c.at || world.service(id)) && takesPart(world, c);
+        if (!hasPlace && !discovers(world, id)) continue;
         v.lookupEvery = std::max(v.lookupEvery, c.every);
         v.clients.push_back(std::move(c));
     }

@@ -291,6 +291,7 @@ struct ClusterView {
     SimTime now;
     SimTime lastAction;                 ///< when a user or a script last did something
     ExperimentOutline experiment;
+    AskedQuestion question;             ///< Only LabHost knows it, because a lecturer's questions are not in the run.
     std::vector<ClientId> administrators;  ///< These clients came only to change the members.
     std::vector<Countdown> countdowns;  ///< the earliest first
     bool playing = false;

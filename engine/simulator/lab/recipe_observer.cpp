@@ -112,7 +112,8 @@ void RecipeObserver::fired(const Event& e, const Trace& trace) {
     const std::string& path = trace.text(e.text);
     const ClientId client = e.peer.client();
     Tally* t = tallyOf(client, path);
-    if (!t) return;
+    // A waiter that has given up leaves its watch behind, and that notification wakes nobody.
+    if (!t || (isChain(t->kind) && t->members[client].created != kNoEvent && !t->members[client].isInLine)) return;
     const auto type = static_cast<WatchEventType>(e.args[1]);
     if (t->wake.path != path || t->wake.type != type || std::ranges::count(t->wake.notified, client) > 0) beginWake(*t, path, type);
     t->wake.notified.push_back(client);
@@ -139,7 +140,8 @@ void RecipeObserver::traffic(const Event& e, const Trace& trace) {
     const bool deletes = e.kind == EventKind::ClientRequest && static_cast<OpCode>(e.args[2]) == OpCode::Delete;
     if (deletes && m.number >= 0 && sequenceNumber(path) == m.number) m.deleted = path;
     if (told) {
-        if (path == best->wake.path) best->wake.received.push_back(e.actor.client());
+        const bool isWoken = path == best->wake.path && std::ranges::count(best->wake.notified, e.actor.client()) > 0;
+        if (isWoken) best->wake.received.push_back(e.actor.client());
         m.turn = -1;
         const std::int64_t number = sequenceNumber(path);
         if (static_cast<WatchEventType>(e.args[1]) == WatchEventType::NodeDeleted)

@@ -183,12 +183,16 @@ void StepTracker::endDueGroup(const Input& in) {
 
 void StepTracker::endStep(const Group& group, const Input& in) {
     advanceElection(group);
+    // The CAP view draws neither an ordinary call nor its write.
+    const bool isOfCall = !m_callers.empty() || group.part.topic == StepTopic::Reply;
+    const std::optional<ViewKind> ofRun =
+        isOfCall && !in.world.traffic().isOn ? std::nullopt : viewOfWholeRun(in.world);
     m_subject = {.topic = group.part.topic,
                  .event = group.event.id,
                  .actors = group.actors,
                  .first = std::min(group.first, std::exchange(m_nextFirst, in.trace.size())),
                  .end = in.step,
-                 .view = viewOfWholeRun(in.world).value_or(viewOf(group, in)),
+                 .view = ofRun.value_or(viewOf(group, in)),
                  .election = m_subject.election,
                  .isOfElection = electionStageOf(group.part.topic).has_value()};
     m_subject.isOfStartUp = m_isStartUp && m_subject.isOfElection && m_subject.topic != StepTopic::Serve &&
@@ -278,8 +282,10 @@ void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
 }
 
 std::optional<ViewKind> StepTracker::viewOfResult(Verdict::Topic topic, const World& world) const {
-    if (viewOfWholeRun(world)) return std::nullopt;
     const ViewKind shown = m_subject.view;
+    // Eureka's steps go on after a request, but the CAP view has no room for what that request has written.
+    if (shown == ViewKind::Cap && topic == Verdict::Topic::Write) return m_callView;
+    if (viewOfWholeRun(world)) return std::nullopt;
     const bool showsOnlyServers = shown == ViewKind::Election || shown == ViewKind::Logs;
     switch (topic) {
         case Verdict::Topic::Lock: return ViewKind::Locks;

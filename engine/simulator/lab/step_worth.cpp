@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which events are worth a step: those that follow from an action and say something new.
 #include "engine/simulator/facts/reach.h"
+#include "engine/simulator/lab/followed_version.h"
 #include "engine/simulator/lab/step_tracker.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/verdicts/experiment.h"
 #include "engine/simulator/world/world.h"
+#include "engine/zookeeper/server/payloads.h"
 
 namespace zab {
 namespace {
@@ -25,6 +27,17 @@ bool isBystanderCarryingOn(const Event& e, const StepTracker::Input& in) {
     if (!in.experiment || in.experiment->outline().participants.has(in.trace.text(e.text))) return false;
     if (e.kind == EventKind::RecipeAcquired) return fields::Acquired{e}.isAgain();
     return e.kind == EventKind::RecipeUnsure || e.kind == EventKind::RecipeWaits;
+}
+
+/// Without traffic, any write of a steady load stands for the others.
+bool mayStandForLoad(const Event& proposal, const World& world) {
+    const Leading* role = world.traffic().isOn ? Reach(world).leading(proposal.actor.server()) : nullptr;
+    if (!role) return true;
+    const Zxid zxid = fields::Write{proposal}.zxid();
+    const auto open = std::ranges::find(role->outstanding, zxid, [](const Outstanding& one) { return one.txn->zxid; });
+    if (open == role->outstanding.end()) return true;
+    const auto* change = dynamic_cast<const TreePayload*>(open->txn->payload.get());
+    return change && isFollowedInTraffic(zxid, change->body.path(), change->body.data());
 }
 
 /// Whether the request is a write to a znode that somebody watches, or to a child of one.
@@ -110,6 +123,7 @@ StepTracker::Worth StepTracker::worthOfProposal(const Event& e, const Input& in)
     const bool isFree = m_write.committed != kNever || m_write.zxid.epoch() != proposal.zxid().epoch();
     if (!isAsked) {
         if (!isFree || (!m_write.isOfLoad && !m_callers.empty()) || !hasSteadyLoad(in.world)) return Worth::Routine;
+        if (!mayStandForLoad(e, in.world)) return Worth::Routine;
         m_write = {.zxid = proposal.zxid(), .isOfLoad = true};
         return Worth::OfLoad;
     }
@@ -138,6 +152,8 @@ StepTracker::Worth StepTracker::worthOfWrite(StepPart& part, const Event& e, con
         part.topic = FirstReceived;
         return worth;
     }
+    // Otherwise, the COMMITs of the traffic's followed write would hurry along with the writes after it.
+    if (m_write.isOfLoad && part.topic == Applied && in.world.traffic().isOn) return Worth::OfLoad;
     const bool isJustLate =
         part.topic != Applied && m_write.committed != kNever && e.time - m_write.committed < togetherSpan(in.world);
     return m_write.isOfLoad || m_isSettled || isJustLate ? Worth::Routine : Worth::Step;

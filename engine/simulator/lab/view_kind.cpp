@@ -23,6 +23,7 @@ constexpr ViewRow kViewRows[] = {
     {"cap", ViewKind::Cap},
     {"all", ViewKind::All},
     {"sequence", ViewKind::Sequence},
+    {"history", ViewKind::History},
 };
 static_assert(hasRowForEachKind(kViewRows));
 

@@ -19,6 +19,7 @@ enum class ViewKind : std::uint8_t {
     Cap,
     All,
     Sequence,
+    History,  ///< This is the Sequence view with its servers folded into one line.
     Count_,
 };
 

@@ -121,7 +121,7 @@ ZAB_CLAUSE(RefusesZooCfg, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot start
 ZAB_CLAUSE(GaveUpFull, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 shut down because its disk is full."))
 ZAB_CLAUSE(GaveUp, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 shut down after an error."))
 ZAB_CLAUSE(CatchUpSnap, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is receiving a full snapshot from %2."))
-ZAB_CLAUSE(CatchUpTrunc, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is discarding the writes that %2 does not have."))
+ZAB_CLAUSE(CatchUpTrunc, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has to discard the writes that %2 does not have."))
 ZAB_CLAUSE(CatchUpDiff, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is catching up on the writes it missed."))
 ZAB_CLAUSE(LinkToLeaderCut, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot join: its link to the leader, %2, is cut."))
 ZAB_CLAUSE(HearsTooFew, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot join: it cannot reach enough servers."))

@@ -67,7 +67,7 @@ ZAB_CLAUSE(SessionNeedsLeader, (Actor, Actor, Actor), QT_TRANSLATE_NOOP("Verdict
 ZAB_CLAUSE(ServerCutOff, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is stuck, because it cannot reach %2."))
 ZAB_CLAUSE(ServerFrozen, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is stuck: its server, %2, is frozen."))
 ZAB_CLAUSE(NoServer, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot connect: it reaches no server that has a leader."))
-ZAB_CLAUSE(ClientFrozen, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is frozen, so its request waits until it thaws."))
+ZAB_CLAUSE(ClientFrozen, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is frozen, so it gets no reply until it thaws."))
 
 // Sessions
 ZAB_CLAUSE(Connected, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is connected to %2."))

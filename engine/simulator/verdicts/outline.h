@@ -33,4 +33,11 @@ struct ExperimentOutline {
     Participants participants = {};
 };
 
+/// The question that the class has before it, if any.
+struct AskedQuestion {
+    EventId first = kNoEvent;  ///< A lecturer's own question begins with this event.
+    bool isOpen = false;       ///< The class has yet to see its answer.
+    bool operator==(const AskedQuestion&) const = default;
+};
+
 }  // namespace zab

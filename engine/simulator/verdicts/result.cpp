@@ -77,6 +77,10 @@ bool isNeedlessAfter(const ResultLine& lead, const ResultLine& line) {
     if (lead.rank == Rank::Outcome && line.rank == Rank::Context) return second == TookOver || second == ElectedAgain;
     if (first == Undecided || first == TooLarge) return second == LeftInDoubt;
     if (first == Wrote) return second == Wrote && pathOfLine(line) == pathOfLine(lead);
+    // The newest line comes first, so two reads would seem to go back in time.
+    constexpr std::array kReads{Read, ReadEmpty, ReadChildren, ReadOldValue, SawZnode};
+    if (std::ranges::count(kReads, first) > 0 && std::ranges::count(kReads, second) > 0)
+        return clientOfLine(line) == clientOfLine(lead) && pathOfLine(line) == pathOfLine(lead);
     if (first == BackWithoutTurn) return second == LearnedOfExpiry || second == HasNewSession;
     if (first == StoppedLogging) return second == DiskFull || second == StoppedLogging;
     if (lead.rank == Rank::Ending && line.isOfRequest && line.topic == Verdict::Topic::Write) return true;

@@ -55,7 +55,7 @@ Said propertyViolated(const BadgeInput& f) {
 
 Said votersDiffer(const BadgeInput& f) {
     if (!any(f.dissenters)) return {};
-    return tell(VotersDiffer, firstOf(f.up + f.frozen), firstOf(f.dissenters));
+    return tell(VotersDiffer, firstOf(f.up + f.frozen - f.dissenters), firstOf(f.dissenters));
 }
 
 Said ruleOff(const BadgeInput& f) {

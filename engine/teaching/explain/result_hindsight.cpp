@@ -86,7 +86,10 @@ void tellOfHerd(const Explainer& q, Clause& holds) {
     if (!released) return;
     std::set<ActorId> woken;
     q.trace.newest({{K::WatchFired}, {}, acquired->id, released->id}, [&](const Event& e) {
-        if (q.textOf(e) == q.textOf(*own) && q.client(e.peer.client()).recipes().find(path)) woken.insert(e.peer);
+        if (q.textOf(e) != q.textOf(*own)) return false;
+        // A waiter that has given up leaves its watch behind.
+        const Event* last = q.trace.newest({{K::RecipeAsked, K::RecipeEnded, K::RecipeLost}, e.peer, e.id}, isOfLock);
+        if (last && last->kind == K::RecipeAsked) woken.insert(e.peer);
         return false;
     });
     if (woken.size() > 1) holds.tail = {clauseOf(AfterHerd, static_cast<int>(woken.size()))};

@@ -375,7 +375,8 @@ private slots:
         QVERIFY(o["longRun"]["events"].toInt() > 100000 && o["longRun"]["seek"]["sameState"].toBool());   // of which 40,000 are kept
         QVERIFY(o["longRun"]["bytesAfterClosing"].toDouble() <= o["longRun"]["bytes"].toDouble() / 10);
         QCOMPARE(o["views"]["overview"]["load"]["packets"].toInt(), 500);
-        QCOMPARE(o["views"].toObject().size(), 9);
+        QCOMPARE(o["views"].toObject().size(), 10);   // with the folded Sequence view
+        QVERIFY(o["history"]["notLinearizable"].toInt() > 10 && o["history"]["notChecked"] == 0);
         QVERIFY(o["traffic"]["minutes"].toDouble() >= 1 && o["chart"]["plotMilliseconds"]["worst"].isDouble());
         QCOMPARE(o["views"]["locks"]["lock"]["clients"].toInt(), 200);
         QCOMPARE(o["treeSwitch"].toObject()["znodes"].toInt(), 2000);

@@ -138,7 +138,15 @@ private slots:
         const std::string script =
             std::string(kSettled) + "crash S4\nC1 connect S1\nrun until quiet\ncrash S5\nstart S4\n";
         const QString myIds = partOf(sceneAt(stepsAfter(script), ElectionStage::Quorum), "field 2");
-        QVERIFY2(myIds.startsWith("3. myid decides 1 2 3 ") && myIds.endsWith(" out"), qPrintable(myIds));
+        QVERIFY2(myIds.startsWith("3. myid decides 1 2 3 ") && myIds.endsWith(" beaten"), qPrintable(myIds));
+    }
+
+    void equalSpeaksOnlyOfTheRivalsInOneRace() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 5\nstart all\nrun until quiet\nC1 connect S5\nrun until quiet\npartition S1 S2 S3 | S4 | S5\n"
+            "C1 create /a\nrun 100ms\nforce timeout S5\nforce timeout S1\nforce timeout S3\nrun 3ms\n");
+        const QString zxids = partOf(sceneOf(ViewKind::Election, moment), "field 1");
+        QVERIFY2(zxids.contains("S1=S3") && zxids.contains("1.2"), qPrintable(zxids));
     }
 
     void theHighlightedFieldIsTheOneThatTheCaptionNames() {
@@ -162,9 +170,20 @@ private slots:
             QCOMPARE(thingsOf(scene, HitKind::HeardLamp).empty(), step > Wait);
         }
         QVERIFY(textOf(sceneAt(steps, Quorum)).contains("waits 200 ms"));
-        QCOMPARE(partOf(sceneAt(steps, NewEpoch), "join steps 4"), "S4 itself picks 2");
+        QCOMPARE(partOf(sceneAt(steps, NewEpoch), "join steps 4"), "S4 itself picks epoch 2");
         QCOMPARE(partOf(sceneAt(steps, Synchronize), "join steps 1"), "S4 epoch 2 gets DIFF");
         QCOMPARE(partOf(sceneAt(steps, Serve), "join steps").count("serving"), 4);
+    }
+
+    void aComparisonIsNotMarkedAsSkippedIfTheServerThatJoinsHasMadeOne() {
+        // The votes of the last election are still queued for the old leader.
+        const tests::Moment moment =
+            tests::momentAfter("servers 3\nstart all\nrun until quiet\ncrash S3\nrun 700ms\nstart S3\nrun 6ms\n");
+        const StageScene scene = sceneOf(ViewKind::Election, moment);
+        const auto skips = [&scene](ElectionStage stage) {
+            return thingsOf(scene, HitKind::ElectionStage).at(static_cast<int>(stage))->state.contains("skips");
+        };
+        QVERIFY(skips(ElectionStage::Wait) && !skips(ElectionStage::Compare));
     }
 
     void theDecidingFieldIsMarkedAndTheWinningVoteLabeled() {

@@ -201,7 +201,8 @@ private slots:
         for (const ShapeGroup* znode : znodesOf(scene)) QVERIFY(znode->shapes.at(1).fontPixels >= 20);
         const double roomBesideRoster = kUsualSize.width() - boundsOf(scene, keyOf("server", 1)).right();
         QCOMPARE_GT(boundsOf(scene, "tree extent").width(), 0.55 * roomBesideRoster);
-        QVERIFY(textOf(scene).contains("data watch: C2") && textOf(scene).contains("child watch: C3"));
+        QVERIFY(textOf(scene).contains(QRegularExpression("data( watch)?: C2")) &&
+                textOf(scene).contains(QRegularExpression("child( watch)?: C3")));
         QVERIFY(!boundsOf(scene, keyOf("fold", "/a/workers"))
                      .intersects(thingWithKey(scene, keyOf("watches", "/a/workers"))->extent()));
     }

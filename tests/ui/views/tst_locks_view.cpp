@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Locks view draws the line, the watches and the notifications that the engine has, and stays legible.
 #include "engine/simulator/lab/lock_cost.h"
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/explain/what_changed.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/locks/locks_view.h"
@@ -174,6 +176,19 @@ private slots:
             if (textOfPart(locksOf(step), 2, "/l") != "HOLDS IT")
                 QCOMPARE(locksOf(step).find(second)->bounds, first.find(second)->bounds);
         QCOMPARE(last.find(second)->bounds, first.find({.kind = HitKind::Client, .client = ClientId{1}})->bounds);
+    }
+
+    void aWaiterThatGaveUpIsNotWokenAndAnOldZnodeStaysGone() {
+        const std::string released = lineOfClients(5) + "C1 release /l\nrun until quiet\nC3 release /l\n";
+        for (const tests::Moment& moment : stepsAfter(released))
+            QVERIFY2(!thingWithKey(sceneOf(ViewKind::Locks, moment),
+                                   keys::lockZnode(moment.cluster.recipes.front().parts.front().deleted)),
+                     whereIs(moment));
+        tests::OwnPlayer player(tests::scriptOf(released + "run until quiet\nC2 release /l\nrun until quiet\n"));
+        QVERIFY(player.play());
+        QVERIFY(player.own.view().recipes.front().wake.notified == std::vector{ClientId{4}});
+        for (const Clause& line : resultOf(player.own).clauses)
+            QVERIFY(line.tail.empty() || line.tail.front().id != ClauseId::AfterHerd);
     }
 
     void aHerdTakesOneMoreStepThanAChain() {  // for all who have to wait again

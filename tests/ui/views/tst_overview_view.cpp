@@ -181,8 +181,8 @@ private slots:
         std::string commands;
         for (int id = 1; id <= 40; ++id) commands += "C" + std::to_string(id) + " connect S1\n";
         const StageScene scene = overviewOf(runningThen("servers 3", commands + "run until quiet"));
-        QVERIFY(thingsOf(scene, HitKind::Client).empty());
-        QCOMPARE(textOf(*thingsOf(scene, HitKind::ClientPile).at(0)), "40 clients");
+        QCOMPARE(thingsOf(scene, HitKind::Client).size(), 2U);  // The caption names these.
+        QCOMPARE(textOf(*thingsOf(scene, HitKind::ClientPile).at(0)), "+38 clients");
     }
 
     void aClientShowsItsLastReplyAndStaysWhenItCrashes() {
@@ -228,9 +228,14 @@ private slots:
 
     void onlyLinksThatCarryPingsPulse() {
         QSet<QString> pulses;
-        for (const std::string time : {"2000ms", "2400ms"})
-            for (const ShapeGroup& thing : overviewOf(runningThen("servers 3", "freeze S1\nrun " + time)).things)
-                if (thing.key.startsWith(u"ping")) pulses << thing.key;
+        for (const std::string time : {"2000ms", "2400ms"}) {
+            tests::Moment moment = runningThen("servers 3", "freeze S1\nrun " + time);
+            for (const bool plays : {false, true}) {
+                moment.cluster.playing = plays;
+                for (const ShapeGroup& thing : overviewOf(moment).things)
+                    if (thing.key.startsWith(u"ping")) pulses << thing.key + (plays ? "" : " while paused");
+            }
+        }
         QCOMPARE(pulses, QSet<QString>{"ping 3 2"});
     }
 

@@ -104,6 +104,27 @@ private slots:
         }
     }
 
+    void aLeadersZxidDoesNotDependOnItsFollowers() {
+        const auto cardAfter = [](const std::string& steps) {
+            const tests::Moment moment = tests::momentAfter("servers 3\nstart S2 S3\nrun 1s\n" + steps);
+            return textOf(*sceneOf(ViewKind::Logs, moment).find({HitKind::Server, ServerId{3}}));
+        };
+        const std::string write = "C1 connect S2\nrun 1s\ncrash S3\nrun 10s\nstart S3\nrun 10s\n";
+        QCOMPARE(cardAfter(write), "S3 LEADING epoch 2, zxid 2.0");
+        QCOMPARE(cardAfter(write + "start S1\nrun 2s\n"), "S3 LEADING epoch 2, zxid 2.0");
+    }
+
+    void aValueHasNoOlderEntryBesideIt() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 5\nshow /a\nstart all\nrun 1s\nC1 connect S1\nC2 connect S2\nrun 1s\nC1 create /a \"1\"\nrun 1s\n"
+            "C1 set /a \"2\"\nrun 1s\nsay \"Write 1.3 has made /a.\"\n");
+        const StageScene scene = sceneOf(ViewKind::Locks, moment, {1342, 480});
+        const ShapeGroup* value = scene.find({.kind = HitKind::Value, .server = ServerId{1}, .path = "/a"});
+        const ShapeGroup* entry = thingWithKey(scene, keyOf("entry on card", 1, Zxid::make(1, 3).value));
+        QVERIFY(value && textOf(scene).contains("1.3"));
+        QVERIFY(!entry || entry->bounds.top() > value->bounds.center().y());
+    }
+
     void aCardOfOneLineKeepsASignOfItsTrouble() {
         const StageScene scene = sceneOf(ViewKind::Logs, tests::momentAfter(settled(11) + "fsync S2 500ms\n"));
         QCOMPARE(thingWithKey(scene, keyOf("trouble", 2))->name, "slow disk: 500 ms");
@@ -162,6 +183,7 @@ private slots:
         const tests::Moment moment = tests::momentAfter(earlier + "C2 create /x\nrun 100ms\n");
         QVERIFY(findBy(moment.cluster.packets, MessageType::Proposal, &PacketView::type));
         for (const ViewKind kind : kAllViews) {
+            if (kind == ViewKind::History) continue;  // It has the last dozen calls, whatever their experiment.
             const QString text = textOf(sceneOf(kind, moment));
             QVERIFY2(!text.contains(QRegularExpression("PROPOSAL 1|NODEEXISTS|CONNECTIONLOSS")), qPrintable(text));
         }

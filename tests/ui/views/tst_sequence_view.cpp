@@ -5,6 +5,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/drawing/scene/run_chart.h"
+#include "ui/views/sequence/sequence_controls.h"
 #include "ui/views/sequence/sequence_layout.h"
 #include "ui/views/sequence/sequence_story.h"
 #include "ui/views/sequence/sequence_view.h"

@@ -136,7 +136,7 @@ private slots:
         tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/exhibits/zookeeper-1277-before.lab");
         const tests::Moment& end = moments.back();
         const Event* applied = end.trace.newest({.kinds = {EventKind::TxnApplied}, .actor = ServerId{1}});
-        QCOMPARE(QString::fromStdString(znodeInFocus({end.cluster, end.trace, end.options, applied})), "/d");
+        QCOMPARE(QString::fromStdString(znodeInFocus({end.cluster, end.trace, end.options, false, {applied}})), "/d");
     }
 
     void itsLessonsCanBeRead() {
@@ -245,8 +245,10 @@ private slots:
         };
         const QString mark = QStringLiteral("pending: setData by C2");
         QCOMPARE(markOn(1, "C2 get /a\n"), QString());
-        QCOMPARE(markOn(1, "C2 set /a \"2\"\n"), mark);
-        QCOMPARE(markOn(1, "C2 create /new\n", "pending write 0 0/new"), QStringLiteral("pending: create by C2"));
+        QCOMPARE(markOn(1, "C2 set /a \"2\"\n"), QString());  // No server has the request yet.
+        QCOMPARE(markOn(1, "C2 set /a \"2\"\nrun 4ms\n"), mark);
+        QCOMPARE(markOn(1, "C2 create /new\nrun 4ms\n", "pending write 0 0/new"),
+                 QStringLiteral("pending: create by C2"));
         const std::string answered = "link S1-S3 latency 400ms\nC2 set /a \"2\"\nrun 100ms\nexpect C2 reply OK\n";
         QCOMPARE(markOn(1, answered), mark);
         QCOMPARE(markOn(2, answered), QString());

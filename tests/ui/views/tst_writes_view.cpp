@@ -2,6 +2,7 @@
 // The Writes view over random runs: it can be read, and its queues and ACK counters are the engine's.
 #include "tests/ui/views/expected_packets.h"
 #include "tests/ui/views/view_fixture.h"
+#include "ui/drawing/scene/keys.h"
 #include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
 
@@ -145,6 +146,25 @@ private slots:
         QVERIFY(textOf(sceneAfter(settled(3) + "C1 create /a/b\nrun until commit\n")).contains("refused"));
     }
 
+    void aMultiListsItsOperations() {
+        const QString text = textOf(sceneAfter(settled(3) + "C1 multi create /a | delete /b\nrun until quiet\n"));
+        QVERIFY2(text.contains("multi(create /a | delete /b)"), qPrintable(text));
+    }
+
+    void aRemovedVoterKeepsTheAckThatItGave() {
+        const StageScene scene = sceneAfter(
+            "servers 3\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"\n"
+            "start all\nrun until quiet\nC1 connect S3\nC1 auth digest \"super:test\"\n"
+            "run until quiet\nlink S2-S3 latency 20ms\nC1 reconfig remove S1\nrun until C1 reply OK\n");
+        const ShapeGroup* check = thingWithKey(scene, keys::ack(ServerId{3}, Zxid::make(1, 2), ServerId{1}));
+        QVERIFY(check && std::ranges::count(check->shapes, ShapeKind::Icon, &Shape::kind) == 1);
+    }
+
+    void theSlotsStayWithACommitWhileTheNextWriteIsOpen() {
+        const StageScene scene = sceneAfter(settled(3) + "C1 create /a\nC1 create /b\nrun until commit 1.2\n");
+        QCOMPARE(textOf(*thingWithKey(scene, keyOf("quorum slots", 3))), "1.2");
+    }
+
     void aViolationIsToldOnlyWhileItMatters() {
         const std::string script = settled(3) + "C2 connect\nC1 lock /l like kazoo\nrun 1s\nC2 lock /l\nrun 1s\n";
         const QString words = "Two clients both thought";
@@ -255,7 +275,8 @@ private slots:
                            thing.target.server == lamp->target.server;
                 }));
                 // A narrow counter has only its zxid, and leaves the count to its lamps.
-                const QRegularExpression wanted(isOpen ? R"(needs|^[\d.]+( set)?$)" : "committed|done|refused");
+                const QRegularExpression wanted(isOpen ? R"(needs|has \d|^[\d.]+( set)?$)"
+                                                       : R"(committed|done|refused|^[\d.]+$)");
                 QVERIFY2(counter.contains(wanted), whereIs(moment) + " " + counter.toUtf8());
                 if (!isOpen) continue;
                 QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),

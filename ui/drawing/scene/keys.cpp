@@ -47,6 +47,8 @@ QString received(ClientId client) { return keyOf("received", client.value); }
 
 QString lockWake() { return keyOf("lock wake"); }
 
+QString lockZnode(const std::string& path) { return keyOf("lock znode", path); }
+
 QString queue(ServerId learner) { return keyOf("queue", learner.value); }
 
 bool isOfQueue(const QString& key) { return key.startsWith(u"queue "); }

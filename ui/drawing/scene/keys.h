@@ -36,6 +36,7 @@ QString notificationWay(ClientId client);
 bool isOfWatch(const QString& key);
 /// The cell of a client's SendThread that shows the last packet.
 QString received(ClientId client);
+QString lockZnode(const std::string& path);
 /// The notification of the Locks view, once it has arrived.
 QString lockWake();
 QString queue(ServerId learner);

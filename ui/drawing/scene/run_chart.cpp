@@ -104,7 +104,7 @@ ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double f
         const QString length = outageText(outage.length(cluster.now));
         QString text = ChartText::tr("writes stopped for %1");
         // A heal gives the leader its quorum back at once, but writes may still wait for TCP to resend its packets.
-        if (!outage.isOver()) text = ChartText::tr("no commits for %1");
+        if (!outage.isOver()) text = ChartText::tr("writes stalled for %1");
         else if (trace.roleOf(outage.end) != CommandRole::None) text = ChartText::tr("no working leader for %1");
         marks.outages.push_back(
             {std::max(from, chartSeconds(outage.from)), std::min(until, to), text.arg(length), length});

@@ -50,6 +50,7 @@ struct StageOptions {
     bool isFile = false;                   ///< nobody can scroll it
     double lostWidth = 0;                  ///< pixels that a drawer has taken; sizes go by the width without it
     std::optional<EventId> sequenceStart;  ///< where the Sequence view is scrolled to; none: it follows the run
+    bool isUnfolded = false;               ///< The Sequence view was unfolded from the clients' history, and covers its span.
     std::shared_ptr<const RunAhead> ahead;   ///< the Sequence view and the chart keep showing it; null: the run ends now
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
@@ -61,6 +62,7 @@ struct StageOptions {
     std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
     std::vector<Evidence::Spot> named;     ///< what the explanation in the details drawer speaks of
     std::vector<Evidence::Spot> highlights;   ///< See Progress::highlights.
+    QString result;                        ///< See resultInsteadOfStep(). The views read only the names in it.
     ConditionBadge badge;
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     std::set<ServerId> cleared;            ///< These are left out while they are off and not members.

@@ -11,6 +11,7 @@
 #include "ui/views/timeline/timeline_scene.h"
 #include "ui/views/views.h"
 #include "ui/words/details/terminal_words.h"
+#include "ui/words/narration/step_caption.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/experiment_words.h"
@@ -38,6 +39,7 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));
     options.differences = still.differences;
     options.highlights = still.progress.highlights;
+    options.result = resultInsteadOfStep(still.progress, still.trace.myIds());
     options.isFile = true;
     if (!look.showsEverything && !(look.view && look.view->showsEverything)) options.details = still.progress.details;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);

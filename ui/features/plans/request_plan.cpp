@@ -20,6 +20,10 @@ bool takesPart(const RecipePartView& part) {
     return part.state != RecipeState::Done && part.state != RecipeState::Lost;
 }
 
+std::string signatureOf(ClientId client) {
+    return QCoreApplication::translate("Shell", "set by %1").arg(actorText(client)).toStdString();
+}
+
 const RecipeView* lastLock(const ClusterView& view, RecipeKind kind = RecipeKind::Lock) {
     const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(),
                                     [kind](const RecipeView& r) { return r.kind == kind && r.path != kTrafficLock; });
@@ -212,14 +216,23 @@ RequestPlan RequestPlanner::write(const std::string& path, const std::string& da
     return {{m_connects, m_creates}, writeBy(by, path, data)};
 }
 
+// A race for a version needs that znode, so both write back the user's value. Any other race moves to its own znode.
 RequestPlan RequestPlanner::race(const std::string& path, std::int32_t version) {
-    const ClientId first = actingClient(), second = rivalOf(first);
-    ensure(first, parentPath(path));
-    const auto signedWrite = [&](ClientId by) {
-        const QString data = QCoreApplication::translate("Shell", "set by %1").arg(actorText(by));
-        return ClientCall{by, expecting(writeBy(by, path, data.toStdString()).request, version)};
+    const auto hasUsersValue = [this](const std::string& there) {
+        const Znode* znode = tree().find(there);
+        const auto hasSigned = [znode](const ClientView& client) { return znode->data == signatureOf(client.id); };
+        return znode && !znode->data.empty() && std::ranges::none_of(m_view.clients, hasSigned);
     };
-    return {{m_connects, m_creates}, signedWrite(first), signedWrite(second)};
+    std::string znode = path;
+    for (int number = 1; version < 0 && hasUsersValue(znode); ++number)
+        znode = number == 1 ? "/race" : "/race" + std::to_string(number);
+    const ClientId first = actingClient(), second = rivalOf(first);
+    ensure(first, parentPath(znode));
+    const auto writeOf = [&](ClientId by) {
+        const std::string data = hasUsersValue(znode) ? tree().find(znode)->data : signatureOf(by);
+        return ClientCall{by, expecting(writeBy(by, znode, data).request, version)};
+    };
+    return {{m_connects, m_creates}, writeOf(first), writeOf(second)};
 }
 
 RequestPlan RequestPlanner::read(const std::string& path) { return call(Request(OpCode::GetData, path)); }

@@ -87,7 +87,10 @@ void drawAllWaiters(Canvas& canvas, const ViewInput& in, const RecipeView& lock,
     if (shown.empty()) canvas.text(row, {ViewText::tr("none")}, softType(canvas));
     const LockColumn* ahead = nullptr;
     for (const LockColumn& column : shown) {
-        if (ahead && column.part && column.part->waitsFor == ahead->client) {
+        // The arrow is the watch, which exists only once its request has reached the server.
+        const auto isOwn = [&](const LockLink& watch) { return line.columns[watch.client].client == column.client; };
+        if (ahead && column.part && column.part->waitsFor == ahead->client &&
+            std::ranges::any_of(line.watches, isOwn)) {
             const QPointF from(row.left(), row.center().y()), bend(from.x() - indent / 2, from.y());
             canvas.begin(keyOf("lock watch", std::string(ahead->path), column.client.value), {}, row);
             canvas.line({from, bend}, canvas.color(Ink::OnClient));

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/all/all_view.h"
 
-#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/lab/view_voting.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
-#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/writes/writes_view.h"
 #include "ui/words/text/event_text.h"
@@ -32,21 +30,6 @@ bool hasFaultInChart(const ViewInput& in) {
     const RunAhead* ahead = in.options.isFile ? nullptr : in.options.ahead.get();
     const ClusterView& cluster = ahead ? *ahead->cluster : in.cluster;
     return !chartMarksOf(cluster, ahead ? ahead->trace : in.trace, 0, chartSeconds(cluster.now) + 1).faults.empty();
-}
-
-void drawFollowedCall(Canvas& canvas, const ViewInput& in, const QRectF& room) {
-    const ServerView* leader = shownLeader(in);
-    const LogCell* entry = leader ? entryAt(leader->log, in.followed) : nullptr;
-    if (!entry || room.height() < 2) return;
-    const QString name = followedWriteName(in), zxid = zxidWord(in.followed);
-    const QString write = name == zxid ? writeWord(*entry) : holdingWord(entry->path, entry->value);
-    const QString words = ViewText::tr("Write %1: %2").arg(zxid, write);
-    const Type type{TextSize::Large, FontRole::Strong, Qt::AlignHCenter};
-    const QRectF label(room.left(), room.top() + 0.1, std::min(room.width(), canvas.widthOf(words, type) + 1.6), 1.9);
-    canvas.begin(keyOf("followed write"), {}, label);
-    canvas.describe(words);
-    canvas.box(label, {canvas.color(Ink::Highlight), {}, canvas.color(Ink::Text)}, Edge::Thin, 0.4);
-    canvas.userText(label, words, type);
 }
 
 /// A quorum can elect while a leader that it cannot reach still leads. Fewer servers only ask who leads.
@@ -93,14 +76,14 @@ void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     drawAllLanes(canvas, in, left);
 
     QRectF chart;
-    if (!hasFaultInChart(in)) {
-        drawFollowedCall(canvas, in, left.below);
-    } else if (left.below.height() >= kLowestChart) {
+    const bool hasFault = hasFaultInChart(in);
+    if (hasFault && left.below.height() >= kLowestChart) {
         chart = left.below.adjusted(0, -0.2, 0, 0);
-    } else if (right.height() >= 24) {
+    } else if (hasFault && right.height() >= 24) {
         chart = lineOf(right, right.height() - kChartBesideRows, kChartBesideRows);
         right.setBottom(chart.top() - 0.2);
     }
+    if (!isElectionUnderWay(in.cluster)) drawFollowedCall(canvas, in, left, chart.isNull() || chart.left() > divider);
     drawAllApplication(canvas, in, right);
     QRectF footer = roster.footer;
     if (!chart.isNull()) footer = drawAllChart(canvas, in, chart, footer);

@@ -54,8 +54,8 @@ bool isLookupOutcome(EventKind kind) {
 }
 
 bool isCapAnswerInFocus(const ViewInput& in, const CapClient& client, const LookupAnswer& answer) {
-    return in.isFocus(client.process->id) && isLookupOutcome(in.focus->kind) &&
-           fields::Lookup{*in.focus}.number() == answer.lookup;
+    return in.isFocus(client.process->id) && isLookupOutcome(in.subject.event->kind) &&
+           fields::Lookup{*in.subject.event}.number() == answer.lookup;
 }
 
 QString capAnswerSentence(const LookupAnswer& answer, const CapLook& look, const QStringList& remarks) {

@@ -5,13 +5,14 @@
 #include "ui/views/cap/cap_listings.h"
 #include "ui/views/cap/cap_parts.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/room.h"
 #include "ui/words/text/eureka_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
 
-ViewInput withoutCapFocus(const ViewInput& in) { return {in.cluster, in.trace, in.options, nullptr}; }
+ViewInput withoutCapFocus(const ViewInput& in) { return {in.cluster, in.trace, in.options}; }
 
 /// Whether the message belongs to Eureka or to a call of a service, rather than to ZooKeeper.
 bool isHttpMessage(MessageType type) {
@@ -31,7 +32,7 @@ bool isHttpMessage(MessageType type) {
 
 /// Eureka and ZooKeeper share the ids of their machines, so an event names both.
 bool isEurekaInFocus(const ViewInput& in) {
-    return in.focus && (isOfEureka(*in.focus) || isHttpMessage(in.focus->message));
+    return in.subject.event && (isOfEureka(*in.subject.event) || isHttpMessage(in.subject.event->message));
 }
 
 /// What the latest reply on this side says about the trade. Before there is one, that is left to the questions.
@@ -142,9 +143,10 @@ void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& se
 std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& side, const CapColumns& head) {
     const std::vector<QRectF> cards = capGridOf(side.servers.size(), head.zooKeeper, 3.4);
     std::vector<const ServerView*> shown = side.servers;
+    std::ranges::stable_partition(shown, [&in](const ServerView* server) { return server->id == in.cluster.leader; });
+    sortByNeed(shown, in, [](const ServerView* server) { return ActorId(server->id); });
     shown.resize(cards.size());
-    const auto leader = std::ranges::find(side.servers, in.cluster.leader, &ServerView::id);
-    if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
+    std::ranges::sort(shown, {}, &ServerView::id);
     const CapListings ofZooKeeper(in.cluster.cap, Registry::ZooKeeper), ofEureka(in.cluster.cap, Registry::Eureka);
     // A low card has room for its list or its state, and the list matters only while it is disputed.
     const bool showsEurekaLists =

@@ -12,8 +12,13 @@ bool isCapConsumer(const CapClientView& client) {
 }
 
 /// A partition gives every client a place, also one that has only made ordinary requests.
-bool isCapBystander(const CapClientView& service, const ClientView& process) {
-    return process.newest.op != OpCode::None && service.addresses.empty() && service.every.us == 0 &&
+bool isCapBystander(const CapClientView& service, const ClientView& process, const ClusterView& cluster) {
+    const auto discovers = [&process](const RecipeView& recipe) {
+        const RecipePartView* part = findBy(recipe.parts, process.id, &RecipePartView::client);
+        return part && part->role == "discover";
+    };
+    return std::ranges::none_of(cluster.recipes, discovers) && process.newest.op != OpCode::None &&
+           service.addresses.empty() && service.every.us == 0 &&
            std::ranges::none_of(service.answers, [](const auto& answer) { return answer.has_value(); });
 }
 
@@ -31,7 +36,7 @@ std::vector<CapSide> capSidesOf(const ClusterView& cluster) {
     for (const ServerView& server : cluster.servers) sideAt(server.id).servers.push_back(&server);
     for (const CapClientView& service : cap.clients) {
         const ClientView* process = clientIn(cluster, service.id);
-        if (!process || isCapBystander(service, *process)) continue;
+        if (!process || isCapBystander(service, *process, cluster)) continue;
         CapClient client{process, &service, false};
         client.hasCopyRow = cap.eureka && client.answerOf(Registry::ZooKeeperCache);
         CapSide& side = sideAt(service.at);

@@ -26,7 +26,7 @@ bool drawAddEureka(Canvas& canvas, const ViewInput& in, const QRectF& room) {
 void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& whole) {
     const Roster roster = rosterOf(canvas, in, whole, true);
     const QRectF area = roster.body();
-    drawRoster(canvas, in, roster);
+    drawRoster(canvas, in, roster, {});
     drawViolations(canvas, in, roster.footer);
     drawHeading(canvas, roster.title, ViewText::tr("CAP"));
     const double top = area.height() * 0.35;

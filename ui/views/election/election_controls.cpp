@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The strip of an election's stages, and the switch for the size of its steps.
+#include "engine/simulator/lab/step_topics.h"
 #include "ui/views/election/election_parts.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/words/text/stage_words.h"
@@ -47,6 +48,16 @@ ElectionProgress progressOnStrip(const ViewInput& in) {
         shown.stage = ElectionStage::Wait;
         shown.isStalled = false;
     }
+    // Likewise, once the wait is over and the winner leads, it is picking its epoch.
+    const ServerView* winner = in.server(shown.candidate);
+    const bool isAfterQuorum = shown.stage == ElectionStage::Quorum || shown.stage == ElectionStage::Wait;
+    if (isAfterQuorum && !shown.isJoin && !shown.isStalled && winner && isLeading(*winner) && !winner->serving)
+        shown.stage = ElectionStage::NewEpoch;
+    // After a repair, the votes that had found no quorum are sent again.
+    const auto isStuck = [](const ServerView& s) { return isLookingVoter(s) && !s.reachesQuorum; };
+    if (shown.isStalled && (in.cluster.subject.topic == StepTopic::Action || in.cluster.leader) &&
+        std::ranges::none_of(in.cluster.servers, isStuck) && std::ranges::any_of(in.cluster.servers, isLookingVoter))
+        shown = {.stage = ElectionStage::VoteForSelf, .attempt = shown.attempt};
     // An observer or a late voter joins the winner of an election whose every stage the class has just seen.
     const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
     const bool endsElection = term && term->id >= in.cluster.experiment.lastActions;
@@ -63,6 +74,16 @@ bool followsHandover(const Trace& trace) {
                                 [](const Event& e) { return e.rule == RuleId::DesignatedWithoutElection; });
 }
 
+/// A server that joins a leader needs no comparison, but it may still have made one with an older vote.
+bool hasComparedInLastRound(const ViewInput& in) {
+    constexpr std::array kRules{RuleId::VoteHigherEpochWins, RuleId::VoteNewerZxidWins, RuleId::VoteHigherIdWins};
+    const Event* round = in.trace.newest({.kinds = {EventKind::RoundStarted}, .from = in.oldestEvent()});
+    for (EventId id = round ? round->id : in.trace.size(); id < in.trace.size(); ++id)
+        if (const Event& e = in.trace.at(id); e.actor == round->actor && std::ranges::count(kRules, e.rule) > 0)
+            return true;
+    return false;
+}
+
 bool isStageOfVoting(ElectionStage stage) {
     return stage != ElectionStage::NewEpoch && stage != ElectionStage::Synchronize && stage != ElectionStage::Serve;
 }
@@ -75,8 +96,10 @@ Tone stripToneOf(const Canvas& canvas, bool isCurrent, bool isPassed) {
 
 void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& progress, ElectionStage stage,
                    const QRectF& pill, TextSize size, bool isNeedless) {
-    const bool isCurrent = progress.stage == stage, isPassed = progress.hasPassed(stage) && !isNeedless;
-    const bool isSkipped = !isCurrent && (progress.skips(stage) || isNeedless);
+    const bool isDoneAnyway = stage == ElectionStage::Compare && progress.skips(stage) && hasComparedInLastRound(in);
+    const bool isCurrent = progress.stage == stage;
+    const bool isPassed = (progress.hasPassed(stage) || isDoneAnyway) && !isNeedless;
+    const bool isSkipped = !isCurrent && !isPassed && (progress.skips(stage) || isNeedless);
     const bool isStuck = progress.isStalled && stage == std::max(ElectionStage::Quorum, progress.stage.value_or(stage));
     const QString name = electionStageName(in, progress, stage), number = QString::number(static_cast<int>(stage) + 1);
     const HitTarget target{.kind = HitKind::ElectionStage, .sequence = static_cast<std::uint64_t>(stage)};

@@ -105,8 +105,10 @@ bool voteLedTo(const ViewInput& in, const Event& arrival, RuleId rule) {
 
 const Event* handledVote(const ViewInput& in) {
     if (in.cluster.isReal())
-        return in.focus && isVoteArrival(*in.focus) && in.focus->peer.isServer() ? in.focus : nullptr;
-    if (in.focus) return arrivalBefore(in, *in.focus);
+        return in.subject.event && isVoteArrival(*in.subject.event) && in.subject.event->peer.isServer()
+                   ? in.subject.event
+                   : nullptr;
+    if (in.subject.event) return arrivalBefore(in, *in.subject.event);
     // A lesson's caption tells of the step before it.
     const EventId told = in.trace.size() - 2;
     if (!in.trace.has(told) || in.trace.at(told + 1).kind != EventKind::Say) return nullptr;
@@ -126,7 +128,7 @@ std::optional<VoteComparison> shownComparison(const ViewInput& in) {
         if (const std::optional<Field> decides = decidingField(e.rule)) comparison = comparisonAt(in, e, *decides);
         return comparison.has_value();
     };
-    const bool isOfWholeStep = in.focus && !in.cluster.subject.isDetail && !in.options.stepByVote;
+    const bool isOfWholeStep = in.subject.event && !in.cluster.subject.isDetail && !in.options.stepByVote;
     if (const Event* told = isOfWholeStep ? decidingComparison(in.cluster.subject, in.trace) : nullptr)
         if (isComparison(*told)) return comparison;
     const Event* handled = handledVote(in);
@@ -137,10 +139,11 @@ std::vector<const Event*> decisiveVotes(const ViewInput& in) {
     std::vector<const Event*> arrivals;
     const Event* handled = handledVote(in);
     if (!handled || isOfObserver(in, *handled)) return arrivals;
-    if (in.cluster.isReal() || in.cluster.subject.isDetail || !in.focus) return {handled};
+    if (in.cluster.isReal() || in.cluster.subject.isDetail || !in.subject.event) return {handled};
     for (EventId id = in.trace.size() - 1; id >= std::max(in.oldestEvent(), in.cluster.subject.first); --id) {
         const Event& e = in.trace.at(id);
-        if (e.kind != in.focus->kind || e.rule != in.focus->rule || !in.isFocus(e.actor) || isOfObserver(in, e))
+        if (e.kind != in.subject.event->kind || e.rule != in.subject.event->rule || !in.isFocus(e.actor) ||
+            isOfObserver(in, e))
             continue;
         if (std::ranges::count(arrivals, e.actor, &Event::actor) > 0) continue;
         if (const Event* arrival = arrivalBefore(in, e)) arrivals.push_back(arrival);

@@ -148,6 +148,13 @@ public:
                           along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
             const QPointF across(-along.y() * 0.4, along.x() * 0.4);
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
+            if (packet.stale && place == 0 && m_hasRounds && isLookingVoter(*m_in.server(packet.to.server()))) {
+                QString words = ViewText::tr("round %1: too old").arg(packet.voteRound);
+                if (const QString whole = joinedByDot(serverWord(packet.voteLeader, m_in.cluster.myIds), words);
+                    widthOf(whole) <= m_zone.width)
+                    words = whole;
+                if (drawNamedPacket(packet, words, way, way.pointAt(0.9 * reached))) continue;
+            }
             const auto decisive = changing.find(packet.to);
             if (m_in.isPlain() || (decisive != changing.end() && decisive->second == &packet)) {
                 drawNamedPacket(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
@@ -284,19 +291,24 @@ private:
         const QString words = fieldsOfVote(m_in.server(packet.from.server())->vote);
         m_canvas.begin(keyOf("way of example"));
         m_canvas.arrow(way.p1(), way.p2(), candidateTone(m_canvas, packet.voteLeader).fill);
-        drawNamedPacket(packet, words, way, way.pointAt((widthOf(words) / 2 + 0.5) / m_zone.width));
+        const double end = (widthOf(words) / 2 + 0.5) / m_zone.width;
+        drawNamedPacket(packet, words, way,
+                        way.pointAt(end + std::max(0.0, 1 - 2 * end) * shareOfWay(packet, m_in.cluster.now)));
     }
 
     /// Draws a vote or a packet of the recovery as a pill. A newcomer cannot tell a vote by its color alone.
-    void drawNamedPacket(const PacketView& packet, const QString& name, const QLineF& way, QPointF center) {
+    /// Returns false if there is no room.
+    bool drawNamedPacket(const PacketView& packet, const QString& name, const QLineF& way, QPointF center) {
         const QRectF pill = takePlace(name, center);
-        if (pill.isNull()) return;
+        if (pill.isNull()) return false;
         beginMessage(m_canvas, m_in, packet, pill);
         m_canvas.travels(way.p1(), way.p2());
         const bool isVote = packet.type == MessageType::Notification;
-        const Tone tone = isVote ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.tinted(Ink::Sync);
+        Tone tone = isVote ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.tinted(Ink::Sync);
+        if (isVote && packet.stale && m_hasRounds) tone = m_canvas.tinted(Ink::Down);
         m_canvas.box(pill, tone, isVote ? Edge::Thin : Edge::Normal, pill.height() / 2);
         m_canvas.text(pill, {name}, kExchangeLabelType);
+        return true;
     }
 
     /// Null unless both have a row.
@@ -338,6 +350,8 @@ void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& ros
                           bool hasVotes, ElectionZone zone) {
     std::vector<const Event*> arrivals = decisiveVotes(in);
     std::erase_if(arrivals, [](const Event* e) { return !voteOfEvent(*e).leader; });
+    // The arrows stand for votes that have arrived, so they go as soon as the next messages set out.
+    if (in.isPassing() && in.cluster.step > in.cluster.subject.end) arrivals.clear();
     addEarlierReplies(in, arrivals);
     ElectionExchange exchange(canvas, in, roster, zone, namesRounds(in, race, arrivals));
     if (!hasVotes) exchange.drawLinksToLeaders();

@@ -24,7 +24,7 @@ void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& ros
                           bool hasVotes, ElectionZone zone);
 
 /// These two draw a server's progress in joining its leader: the new epoch, the synchronization, and serving.
-void drawJoinHeads(Canvas& canvas, const ViewInput& in, const QRectF& line);
+void drawJoinHeads(Canvas& canvas, const ViewInput& in, const QRectF& heads);
 void drawJoinSteps(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& lane);
 
 /// How much of the width of all three fields is needed for those that are shown.

@@ -208,6 +208,18 @@ QString obstacleOfBest(const ViewInput& in, ServerId best) {
         .arg(serverWord(best, in.cluster.myIds));
 }
 
+/// A candidate with an older history is not out before it has compared its vote with a better one.
+void dropUncompared(CandidateRanking& ranking, const ViewInput& in) {
+    if (!ranking.decides) return;
+    const VoteView best = ranking.votes[0], second = ranking.votes[1];
+    const RuleId deciding = compareVotes(in.cluster, best, second).rule;
+    std::erase_if(ranking.votes, [&](const VoteView& vote) {
+        const ServerView* server = in.server(vote.leader);
+        return server && isLookingVoter(*server) && server->vote.leader == server->id && vote.leader != best.leader &&
+               compareVotes(in.cluster, best, vote).rule != deciding;
+    });
+}
+
 /// Each side of the network has its own. The one that the step is about comes first.
 void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featured) {
     std::vector voters{&featured};
@@ -227,7 +239,8 @@ void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featu
             continue;
         }
         for (const ServerId id : group) race.candidates[id].mayJoin = true;
-        const CandidateRanking ranking = rankCandidates(in, *voter, group);
+        CandidateRanking ranking = rankCandidates(in, *voter, group);
+        dropUncompared(ranking, in);
         if (voter == &featured) {
             race.remark = obstacleOfVoter(in, *voter, group);
             if (race.remark.isEmpty() && ranking.decides)
@@ -248,8 +261,8 @@ void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featu
 void enterRacesOrChange(ElectionRace& race, const ViewInput& in, const ServerView& featured) {
     ElectionRace ofChange = race;
     enterRaces(race, in, featured);
-    const bool isOfChange = in.focus && (in.cluster.subject.topic == StepTopic::NewRound ||
-                                         decidingComparison(in.cluster.subject, in.trace));
+    const bool isOfChange = in.subject.event && (in.cluster.subject.topic == StepTopic::NewRound ||
+                                                 decidingComparison(in.cluster.subject, in.trace));
     if (isOfChange && race.decides && enterComparison(ofChange, in) && ofChange.decides != race.decides)
         race = std::move(ofChange);
 }
@@ -295,12 +308,19 @@ ElectionRace electionRaceOf(const ViewInput& in) {
     const ServerView* voter = featuredVoter(in);
     race.isVoting = voter && isStillVoting(in, *voter);
     if (race.isVoting) race.round = voter->round;
+    // A server that starts late is about to learn the round of the others.
+    for (const ServerId other : race.isVoting ? votersInReach(in, *voter) : ServerIds())
+        if (isLookingVoter(*in.server(other))) race.round = std::max(race.round, {in.server(other)->round});
     if (const ServerView* leader = in.server(in.cluster.leader); leader && !race.round) race.round = leader->round;
     if (isQuestionOpen(in)) return race;
     const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
     if (isOfOneVote && enterComparison(race, in)) return race;
     if (race.isVoting) enterRacesOrChange(race, in, *voter);
     else if (!enterWinByHistory(race, in)) race.remark = remarkOnEqualHistories(in, race);
+    if (const Zxid inherited = inheritedWriteOf(in);
+        inherited != Zxid() && race.remark.isEmpty() && !race.isVoting && in.cluster.subject.topic == StepTopic::Serve)
+        race.remark = ViewText::tr("The new leader, %1, has committed its whole log, up to %2.")
+                          .arg(serverWord(in.cluster.leader, in.cluster.myIds), zxidWord(inherited));
     if (const QString why = isOfOneVote ? whyNotCompared(in) : QString(); !why.isEmpty()) race.remark = why;
     return race;
 }

@@ -121,9 +121,7 @@ bool drawElectionOutcomes(Canvas& canvas, const ViewInput& in, const Roster& ros
     const bool isAboutVotes = !in.shows(Detail::Sync) ||
                               (!boxes.empty() && (race.isVoting || std::ssize(boxes) * 2 > std::ssize(roster.servers)));
     if (isAboutVotes) drawBallotHeads(canvas, in, roster, zones);
-    else
-        drawJoinHeads(canvas, in,
-                      zones.outcome().of(lineOf(roster.columnHeads, roster.columnHeads.height() - 1.3, 1.2)));
+    else drawJoinHeads(canvas, in, zones.outcome().of(roster.columnHeads));
     for (const ServerRow& row : roster.servers) {
         const ServerView& server = *row.server;
         const auto box = boxes.find(server.id);

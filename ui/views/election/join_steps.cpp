@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a row of the Election view says once its server has a leader.
 #include "ui/views/election/election_parts.h"
-#include "ui/views/kit/acks.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/views/kit/session_time.h"
 #include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
 
@@ -12,7 +12,7 @@ namespace {
 constexpr int kJoinColumns = 4;
 
 struct JoinStep {
-    enum class State : std::uint8_t { Ahead, Happening, Done };
+    enum class State : std::uint8_t { Ahead, Happening, Done, Lost };
     State state = State::Ahead;
     QString words = {}, brief = {};
 };
@@ -29,7 +29,7 @@ JoinStep countOfBarrier(const ViewInput& in, const ServerIds& passed, const Serv
     if (const auto terms = quorumWordsOf(in.cluster, leader, passed))
         return {JoinStep::State::Happening, terms->count, terms->brief};
     return {JoinStep::State::Happening, ViewText::tr("has %1, needs %2").arg(passed.size()).arg(leader.needed),
-            acksAgainstQuorum({static_cast<int>(passed.size()), leader.needed})};
+            ViewText::tr("has %1").arg(passed.size())};
 }
 
 /// `leader` is nullptr if the server's leader does not lead, or no longer.
@@ -45,7 +45,7 @@ JoinStep epochStepOf(const ViewInput& in, const ServerView& server, const Server
     const Epoch picked = leader->serving ? leader->currentEpoch : leader->epochCandidate;
     if (server.acceptedEpoch == picked && (leader != &server || leader->phase != Phase::Discovery))
         return epoch(Done, picked);
-    if (leader == &server) return {Happening, ViewText::tr("picks %1").arg(picked), QString::number(picked)};
+    if (leader == &server) return {Happening, ViewText::tr("picks epoch %1").arg(picked), QString::number(picked)};
     return {};
 }
 
@@ -55,6 +55,8 @@ JoinStep syncStepOf(const ViewInput& in, const ServerView& server, const ServerV
     const QString name = mode == SyncMode::None ? QString() : QString::fromUtf8(syncName(mode));
     const bool hasAcked = leader && server.isAckOfHistoryIn;
     const QString done = showsTextbookPhases(in) ? ViewText::tr("done") : ViewText::tr("in sync");
+    if (server.serving && !server.canCommit && !in.cluster.isReal() && !isQuestionOpen(in))
+        return {Lost, ViewText::tr("no quorum"), ViewText::tr("stalled")};
     if (server.serving || hasAcked) return {Done, name.isEmpty() ? done : name};
     if (in.cluster.isReal()) return {};
     if (leader == &server && server.phase == Phase::Synchronization)
@@ -66,7 +68,8 @@ void drawJoinStep(Canvas& canvas, const JoinStep& step, const QRectF& cell) {
     using enum JoinStep::State;
     if (step.state == Ahead)
         return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}}, Edge::Dashed, 0.35);
-    canvas.box(cell, canvas.tinted(step.state == Done ? Ink::Leading : Ink::Sync),
+    const Ink ink = step.state == Lost ? Ink::Down : Ink::Sync;
+    canvas.box(cell, canvas.tinted(step.state == Done ? Ink::Leading : ink),
                step.state == Done ? Edge::Thin : Edge::Normal, 0.35);
     const Type type{cell.width() >= 7 ? TextSize::Body : TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF room = cell.adjusted(0.15, 0, -0.15, 0);
@@ -82,14 +85,21 @@ void drawJoinStep(Canvas& canvas, const JoinStep& step, const QRectF& cell) {
 
 }  // namespace
 
-void drawJoinHeads(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+void drawJoinHeads(Canvas& canvas, const ViewInput& in, const QRectF& heads) {
+    const QRectF line = lineOf(heads, heads.height() - 1.3, 1.2);
+    const bool hasLineAbove = heads.height() >= 2.2;
     const Type type = softType(canvas, TextSize::Small, Qt::AlignHCenter);
     canvas.begin({});
     canvas.text(joinCellOf(line, 0), {ViewText::tr("Its leader"), ViewText::tr("Leader"), {}}, softType(canvas));
     const bool namesPhases = showsTextbookPhases(in);
     const QString first = namesPhases ? ViewText::tr("Discovery") : ViewText::tr("New epoch");
     const QString last = namesPhases ? ViewText::tr("Broadcast") : ViewText::tr("Serve");
-    canvas.text(joinCellOf(line, 1).adjusted(-0.4, 0, 0.2, 0), {first, QStringLiteral("epoch"), {}}, type);
+    // The table beside it has a column "epoch" too, with the epoch of the vote.
+    const QRectF ofEpoch = joinCellOf(line, 1).adjusted(-0.1, 0, 0.1, 0);
+    if (canvas.text(ofEpoch, {first, {}}, type) == 0) {
+        if (hasLineAbove) canvas.text(ofEpoch.translated(0, -1), {ViewText::tr("new", "epoch"), {}}, type);
+        canvas.text(ofEpoch, {QStringLiteral("epoch"), {}}, type);
+    }
     canvas.text(joinCellOf(line, 2), {ViewText::tr("Synchronize"), ViewText::tr("Sync"), {}}, type);
     canvas.text(joinCellOf(line, 3).adjusted(-0.2, 0, 0.3, 0), {last, ViewText::tr("Serve"), {}}, type);
 }

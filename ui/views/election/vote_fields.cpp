@@ -47,8 +47,7 @@ void drawVoteField(Canvas& canvas, const ViewInput& in, const Candidacy& candida
     const VoteView& vote = *candidacy.has;
     const bool decides = isVoteField(candidacy.decides, field);
     if (decides && candidacy.lostBy) {
-        canvas.text(cell.adjusted(0.15, 0, -0.15, 0),
-                    {ViewText::tr("already out"), ViewText::tr("out"), QStringLiteral("–")},
+        canvas.text(cell.adjusted(0.15, 0, -0.15, 0), {ViewText::tr("beaten"), QStringLiteral("–")},
                     {TextSize::Small, FontRole::Body, Qt::AlignHCenter, canvas.color(Ink::Text)});
         return;
     }
@@ -82,7 +81,7 @@ bool showsVoteFields(const ElectionRace& race, const ServerView& server, bool ha
     return candidacy.has && (candidacy.isRival || !hasRace || isBystanderIn(race, candidacy, server));
 }
 
-/// "Equal" speaks only of the rivals, so it names them if a bystander's row has another number.
+/// "Equal" speaks only of the rivals in one race, so it names them if another row has another number.
 QString verdictOnColumn(const ViewInput& in, const ElectionRace& race, std::size_t field) {
     QStringList rivals;
     std::set<QString> ofRivals, ofAll;
@@ -92,7 +91,7 @@ QString verdictOnColumn(const ViewInput& in, const ElectionRace& race, std::size
         if (!server || !vote || !showsVoteFields(race, *server, true)) continue;
         const QString text = voteFieldText(*vote, field, in.cluster.myIds);
         ofAll.insert(text);
-        if (!candidacy.isRival) continue;
+        if (!candidacy.isRival || !candidacy.decides) continue;
         ofRivals.insert(text);
         rivals << serverWord(id, in.cluster.myIds);
     }
@@ -142,13 +141,14 @@ void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, c
         canvas.begin(keyOf("field", static_cast<std::int64_t>(field)));
         if (isVoteField(race.decides, field)) {
             canvas.box(column.of(table), canvas.tinted(Ink::Looking));
-            if (in.focus) canvas.focus();
+            if (in.subject.event) canvas.focus();
         }
         drawVoteFieldHead(canvas, in, race, field, verdictOnColumn(in, race, field), column.of(roster.columnHeads));
         for (const ServerRow& row : roster.servers) {
             const Candidacy& candidacy = race.candidates.at(row.server->id);
-            const bool isAside =
-                isBystanderIn(race, candidacy, *row.server) || (!isRunning(*row.server) && !candidacy.isRival);
+            const bool isOfOtherRace = race.decides && candidacy.isRival && !candidacy.decides;
+            const bool isAside = isBystanderIn(race, candidacy, *row.server) || isOfOtherRace ||
+                                 (!isRunning(*row.server) && !candidacy.isRival);
             if (showsVoteFields(race, *row.server, hasRace))
                 drawVoteField(canvas, in, candidacy, field, isAside, column.of(row.lane));
         }

@@ -50,11 +50,11 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
 }
 
 std::vector<AckCounter> fromFollowedOn(const ViewInput& in, const ServerView& leader, std::size_t most) {
-    const auto commits = std::max<std::int64_t>(0, leader.lastCommitted.value - in.followed.value + 1);
+    const auto commits = std::max<std::int64_t>(0, leader.lastCommitted.value - in.subject.followed.value + 1);
     std::vector<AckCounter> counters = recentCommits(in, leader.id, static_cast<std::size_t>(commits));
     std::ranges::reverse(counters);
     for (const ProposalView& proposal : leader.outstanding)
-        if (proposal.zxid >= in.followed) counters.push_back({proposal, false});
+        if (proposal.zxid >= in.subject.followed) counters.push_back({proposal, false});
     counters.resize(std::min(most, counters.size()));
     return counters;
 }
@@ -62,7 +62,8 @@ std::vector<AckCounter> fromFollowedOn(const ViewInput& in, const ServerView& le
 }  // namespace
 
 std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leader, std::size_t most) {
-    if (in.followed.epoch() == leader.currentEpoch && in.followed != Zxid()) return fromFollowedOn(in, leader, most);
+    if (in.subject.followed.epoch() == leader.currentEpoch && in.subject.followed != Zxid())
+        return fromFollowedOn(in, leader, most);
     const Zxid focused = focusedZxid(in, leader.id);
     const bool isFocusOnCommit = focused != Zxid() && focused <= leader.lastCommitted;
     const std::size_t least = std::min<std::size_t>(most, isFocusOnCommit ? 1 : 0);
@@ -82,7 +83,7 @@ QString acksAgainstQuorum(const std::pair<int, int>& list) {
 
 Zxid focusedZxid(const ViewInput& in, ServerId server) {
     if (!in.isFocus(server)) return {};
-    const Event& e = *in.focus;
+    const Event& e = *in.subject.event;
     const bool arrives =
         e.kind == EventKind::PacketDelivered &&
         (e.message == MessageType::Proposal || e.message == MessageType::Commit || e.message == MessageType::Inform);
@@ -113,8 +114,8 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
         return canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}},
                              Edge::Dashed);
     if (focusedZxid(in, leader.id) == proposal.zxid &&
-        (in.focus->peer == ActorId(voter) ||
-         (in.focus->kind == EventKind::AckCounted && in.cluster.subject.has(voter))))
+        (in.subject.event->peer == ActorId(voter) ||
+         (in.subject.event->kind == EventKind::AckCounted && in.cluster.subject.has(voter))))
         canvas.focus();
     drawAckCheck(canvas, center, radius, isLate);
 }

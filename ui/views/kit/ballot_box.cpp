@@ -54,6 +54,20 @@ void drawEmptyBallot(Canvas& canvas, const ViewInput& in, ServerId from, ServerI
         canvas.icon(cell.center(), 0.95, "scissors", canvas.color(Ink::DownText));
 }
 
+/// These are words without a candidate's pill, which would pass for the server's own vote.
+void drawReportedLeader(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,
+                        const QRectF& room) {
+    const QString who = ViewText::tr("%1 say").arg(box.count),
+                  what = ViewText::tr("%1 leads").arg(serverWord(box.choice, in.cluster.myIds));
+    const Type type{TextSize::Small, FontRole::Strong};
+    canvas.begin(keys::tally(server.id), {HitKind::Tally, server.id}, room);
+    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)), who + u' ' + what);
+    const bool hasTwoLines = room.height() >= 2.2;
+    const QRectF first = hasTwoLines ? lineOf(room, room.height() / 2 - 1.1, 1.1) : room;
+    const double used = canvas.text(first, {who, {}}, type);
+    canvas.text(hasTwoLines ? first.translated(0, 1.1) : first.adjusted(used + 0.3, 0, 0, 0), {what, {}}, type);
+}
+
 }  // namespace
 
 VoteView voteOfEvent(const Event& e) {
@@ -73,7 +87,8 @@ std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& serv
         const auto same = std::ranges::count_if(box.votes, [&told](const HeardVote& vote) {
             return vote.vote.leader == told.vote.leader && vote.state != ServerState::Looking;
         });
-        if (same > box.count && !server.finalizing) box.choice = told.vote.leader, box.count = static_cast<int>(same);
+        if (same <= box.count || server.finalizing || server.state != ServerState::Looking) continue;
+        box.choice = told.vote.leader, box.count = static_cast<int>(same), box.isReported = true;
     }
     const auto hasMovedOn = [&box](const ServerView& other) {
         return other.known.hasVote && other.state == ServerState::Looking && other.round != box.round;
@@ -113,6 +128,7 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
 
 void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,
                const QRectF& room) {
+    if (box.isReported) return drawReportedLeader(canvas, in, server, box, room);
     const bool hasQuorum = server.state != ServerState::Looking || server.finalizing;
     QString words = ViewText::tr("has %1").arg(box.count), brief = QString::number(box.count);
     bool isMajority = false;

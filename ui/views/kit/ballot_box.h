@@ -14,6 +14,7 @@ struct BallotBox {
     ServerId choice;
     int count = 0;  ///< The number of votes for `choice`.
     Round round = 0;
+    bool isReported = false;  ///< Others say that `choice` already leads. That is not this server's own vote.
 };
 
 /// Returns the votes that the server has received. A server discards them when it decides, so they are then read from

@@ -14,6 +14,8 @@
 namespace zab {
 namespace {
 
+constexpr double kLinePitch = 1.35;
+
 int smallestPixelsOf(const Theme& theme) {
     return std::max({qRound(Canvas::kSmallestPixels * theme.textScale()), theme.leastPixels(), Canvas::kPhonePixels});
 }
@@ -102,10 +104,20 @@ void Canvas::endParent(const QString& key) {
         part->parent = key;
 }
 
+void Canvas::belongsTo(const QString& key) { m_scene.things.back().parent = key; }
+
 void Canvas::describe(const QString& name, const QString& state) {
     if (!m_hasWords) return;
     m_scene.things.back().name = name;
     m_scene.things.back().state = state;
+}
+
+bool Canvas::hasKey(const QString& key) const { return std::ranges::count(m_scene.things, key, &ShapeGroup::key) > 0; }
+
+bool Canvas::hasLabel(const QString& words) const {
+    const auto hasThem = [&words](const Shape& shape) { return shape.text.contains(words); };
+    return std::ranges::any_of(m_scene.things,
+                               [&](const ShapeGroup& thing) { return std::ranges::any_of(thing.shapes, hasThem); });
 }
 
 void Canvas::focus() { m_scene.things.back().isFocus = true; }
@@ -166,6 +178,25 @@ bool Canvas::isBlank(const QRectF& rect) const {
     const auto reaches = [place = toPixels(rect)](const Shape& shape) { return shape.extent().intersects(place); };
     return std::ranges::none_of(m_scene.things,
                                 [&](const ShapeGroup& thing) { return std::ranges::any_of(thing.shapes, reaches); });
+}
+
+QRectF Canvas::blankPlaceInFrame(const QRectF& line, double width) const {
+    constexpr double kStride = 0.5;
+    const QRectF whole = toPixels(line);
+    std::vector<const Shape*> nearby;
+    for (const ShapeGroup& thing : m_scene.things)
+        for (const Shape& shape : thing.shapes)
+            if (shape.extent().intersects(whole)) nearby.push_back(&shape);
+    for (QRectF place = line.adjusted(line.width() - width, 0, 0, 0); place.left() >= line.left();
+         place.translate(-kStride, 0)) {
+        const auto isInTheWay = [pixels = toPixels(place), large = 8 * m_em](const Shape* shape) {
+            const bool isFrame =
+                shape->kind == ShapeKind::Rect && shape->rect.height() > large && shape->rect.contains(pixels);
+            return !isFrame && shape->extent().intersects(pixels);
+        };
+        if (std::ranges::none_of(nearby, isInTheWay)) return place;
+    }
+    return {};
 }
 
 // --- Shapes ----------------------------------------------------------------------------------------------------------
@@ -273,8 +304,15 @@ double Canvas::userText(const QRectF& box, const QString& text, const Type& type
     return label.rect.width() / m_em;
 }
 
+double Canvas::heightOfParagraph(double width, const QString& text, const Type& type) const {
+    constexpr int kMostLines = 20;
+    const WrappedText wrapped =
+        wrapText(legibleFontOf(type, m_theme), pixelsOf(type.size), text, width * m_em, kMostLines);
+    return static_cast<double>(wrapped.lines.size()) * kLinePitch * pixelsOf(type.size) / m_em;
+}
+
 double Canvas::paragraph(const QRectF& box, const QString& text, const Type& type) {
-    const double pitch = 1.35 * pixelsOf(type.size) / m_em;
+    const double pitch = kLinePitch * pixelsOf(type.size) / m_em;
     const int most = std::max(1, static_cast<int>(box.height() / pitch));
     const WrappedText wrapped =
         wrapText(legibleFontOf(type, m_theme), pixelsOf(type.size), text, box.width() * m_em, most);

@@ -85,6 +85,8 @@ public:
     void begin(const QString& key, const HitTarget& target = {}, const QRectF& bounds = {});
     /// All that was begun after the thing with that key is drawn on it, and moves with it.
     void endParent(const QString& key);
+    /// See ShapeGroup::parent.
+    void belongsTo(const QString& key);
     /// For screen readers and tooltips. Check hasWords() first if the words are costly.
     void describe(const QString& name, const QString& state = {});
     /// The step is about this thing: it gets a halo, and all others are dimmed. Edge::Bold implies this.
@@ -119,6 +121,7 @@ public:
     double userText(const QRectF& box, const QString& text, const Type& type = {});
     /// Up to as many lines as `box` has room for, from its top. Returns their height.
     double paragraph(const QRectF& box, const QString& text, const Type& type = {});
+    double heightOfParagraph(double width, const QString& text, const Type& type = {}) const;
     double widthOf(const QString& text, const Type& type = {}) const;
 
     /// The text that was written last, if any, is a heading that the glossary explains under this id. Files leave it
@@ -127,7 +130,14 @@ public:
 
     /// Whether nothing has been drawn in `rect` so far.
     bool isBlank(const QRectF& rect) const;
+    /// The same, but the large box that `rect` lies in, such as the frame of a side, does not count.
+    bool isBlankInFrame(const QRectF& rect) const { return !blankPlaceInFrame(rect, rect.width()).isNull(); }
+    /// Returns the rightmost such part of `line` that has this width, or a null rectangle if there is none.
+    QRectF blankPlaceInFrame(const QRectF& line, double width) const;
     bool has(const HitTarget& target) const { return m_scene.find(target) != nullptr; }
+    bool hasKey(const QString& key) const;
+    /// Whether any text so far contains these words.
+    bool hasLabel(const QString& words) const;
     /// It is empty if nothing has that target.
     QRectF boundsOf(const HitTarget& target) const;
     StageScene finish();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/client_words.h"
 
+#include "engine/zookeeper/ops/multi.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/plain_words.h"
@@ -54,6 +55,13 @@ bool wasJustRefused(const ViewInput& in, const ClientView& client) {
     return decision.rule == RuleId::ClientAheadRefused && decision.peer == ActorId(client.id);
 }
 
+bool isTrying(const ViewInput& in, const ClientView& client) {
+    using enum EventKind;
+    const Event* last = in.trace.newest(
+        {{ClientConnecting, ClientDisconnected, ClientRefused}, client.id, in.trace.size(), in.oldestEvent()});
+    return !client.nextServer && (!last || last->kind == ClientConnecting);
+}
+
 /// A shortened name such as "lock #0" is no path to zkCli.
 bool worksInZkCli(std::string_view op, const std::string& path) {
     return (op == "create" || op == "delete" || op == "sync") && !shortPathWord(path).contains(u' ');
@@ -63,6 +71,16 @@ QString spelledCall(std::string_view op, QStringList arguments, bool isCommand) 
     arguments.removeAll(QString());
     if (isCommand || arguments.isEmpty()) return (QStringList(QString::fromUtf8(op)) + arguments).join(u' ');
     return QStringLiteral("%1(%2)").arg(QString::fromUtf8(op), arguments.join(QLatin1String(", ")));
+}
+
+/// A multi is about all of its operations, so its label lists them, as its command does.
+QString multiWords(const ops::Multi& multi) {
+    constexpr std::size_t kMostNamed = 3;
+    QStringList parts;
+    for (const Request& part : std::span(multi.parts).first(std::min(multi.parts.size(), kMostNamed)))
+        parts << requestWords(part);
+    if (multi.parts.size() > kMostNamed) parts << QStringLiteral("+%1").arg(multi.parts.size() - kMostNamed);
+    return QStringLiteral("multi(%1)").arg(parts.join(QLatin1String(" | ")));
 }
 
 }  // namespace
@@ -108,6 +126,8 @@ QString troubleOf(const ViewInput& in, const ClientView& client) {
     const LinkView* link = linkBetween(in.cluster, client.at, client.server);
     if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();
     if (!client.server || !in.shows(Detail::Sync)) return ViewText::tr("no server");
+    // Between two attempts, `server` is still the one that has failed.
+    if (!isTrying(in, client) && !wasJustRefused(in, client)) return ViewText::tr("no server");
     return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
         .arg(serverWord(client.server, in.cluster.myIds));
 }
@@ -119,6 +139,7 @@ QString callWords(std::string_view op, const std::string& path) {
 QString requestWords(const Request& request) {
     constexpr qsizetype kMostLetters = 10;
     const std::string_view op = opName(opFamily(request.op()));
+    if (const auto* multi = request.as<ops::Multi>()) return multiWords(*multi);
     const QString data = request.data().empty() ? QString() : quotedData(request.data(), kMostLetters);
     QStringList words;
     if (isEphemeral(request.mode())) words << ViewText::tr("ephemeral");

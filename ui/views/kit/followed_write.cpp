@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/followed_write.h"
 
+#include "engine/simulator/lab/followed_version.h"
 #include "engine/simulator/lab/log_entry.h"
 #include "engine/zookeeper/client/recipes/recipe_options.h"
 #include "engine/zookeeper/client/traffic_job.h"
@@ -13,12 +14,6 @@
 
 namespace zab {
 namespace {
-
-/// The traffic writes "v1", "v2" and so on. One write in four has landed before the next such one sets out.
-bool isFollowedVersion(std::string_view value) {
-    constexpr qlonglong kOneIn = 4;
-    return value.starts_with('v') && QByteArrayView(value.substr(1)).toLongLong() % kOneIn == 1;
-}
 
 bool isPathOfTraffic(std::string_view path) {
     return path.empty() || path == TrafficJob::kConfig || path.starts_with(TrafficJob::kWorkers) ||
@@ -43,7 +38,7 @@ Zxid selectedWriteOf(const ViewInput& in) {
 
 const LogCell* followedEntryOf(const ViewInput& in) {
     const ServerView* leader = shownLeader(in);
-    return leader ? entryAt(leader->log, in.followed) : nullptr;
+    return leader ? entryAt(leader->log, in.subject.followed) : nullptr;
 }
 
 }  // namespace
@@ -52,8 +47,9 @@ Zxid followedWriteOf(const ViewInput& in) {
     const ServerView* leader = in.cluster.traffic.isOn ? shownLeader(in) : nullptr;
     if (!leader || !leader->serving) return {};
     // A pause or a recovery must not take away the write that the class has followed, so only a small step names one.
-    const bool stepNamesOne = in.focus && in.cluster.subject.isDetail;
-    for (const Zxid named : {selectedWriteOf(in), stepNamesOne ? focusedZxid(in, in.focus->actor.server()) : Zxid()})
+    const bool stepNamesOne = in.subject.event && in.cluster.subject.isDetail;
+    const Zxid ofStep = stepNamesOne ? focusedZxid(in, in.subject.event->actor.server()) : Zxid();
+    for (const Zxid named : {selectedWriteOf(in), ofStep})
         if (entryAt(leader->log, named)) return named;
     const auto isOwn = [&in](const LogCell& entry) {
         return !isPathOfTraffic(entry.path) ||
@@ -69,20 +65,26 @@ Zxid followedWriteOf(const ViewInput& in) {
     if (oldestOpen != Zxid() && !entryAt(leader->log, oldestOpen)) return oldestOpen;
     Zxid followed;
     for (const LogCell& entry : ofEpoch) {
-        if (entry.zxid.counter() > 1 && !(entry.path == TrafficJob::kConfig && isFollowedVersion(entry.value)))
-            continue;
+        if (!isFollowedInTraffic(entry.zxid, entry.path, entry.value)) continue;
         // A server that catches up gets old COMMITs, and those must not lead back to an earlier write.
         if (followed != Zxid() && entry.zxid > leader->lastCommitted && isUnderWay(in, *leader, followed)) break;
         followed = entry.zxid;
     }
-    return followed == Zxid() ? oldestOpen : followed;
+    if (followed != Zxid()) return followed;
+    // Between two open writes, the last one stays, or the columns would be laid out anew for a moment.
+    return oldestOpen != Zxid() || ofEpoch.empty() ? oldestOpen : ofEpoch.back().zxid;
 }
 
 QString followedWriteName(const ViewInput& in) {
     const LogCell* entry = followedEntryOf(in);
     const bool isVersion =
         entry && entry->path == TrafficJob::kConfig && entry->value.size() <= 6 && entry->value.starts_with('v');
-    return isVersion ? QString::fromStdString(entry->value) : zxidWord(in.followed);
+    return isVersion ? QString::fromStdString(entry->value) : zxidWord(in.subject.followed);
+}
+
+bool isRequestToFollow(const PacketView& packet) {
+    const bool isRequest = packet.type == MessageType::ClientRequest || packet.type == MessageType::Request;
+    return isRequest && isFollowedVersion(packet.data);
 }
 
 bool carriesWrite(const PacketView& packet) {
@@ -92,14 +94,21 @@ bool carriesWrite(const PacketView& packet) {
 }
 
 bool isOfFollowedWrite(const ViewInput& in, const PacketView& packet) {
-    return carriesWrite(packet) && packet.zxid == in.followed;
+    return carriesWrite(packet) && packet.zxid == in.subject.followed;
 }
 
 bool isOfOtherWrite(const ViewInput& in, const PacketView& packet) {
     if (!in.cluster.traffic.isOn || !in.cluster.leader) return false;
-    if (packet.type != MessageType::Request) return carriesWrite(packet) && packet.zxid != in.followed;
+    if (packet.type != MessageType::Request) return carriesWrite(packet) && packet.zxid != in.subject.followed;
     const Event* call = callCarriedBy(in, packet);
-    return !call || (in.cluster.traffic.has(call->actor.client()) && !isFollowedVersion(packet.data));
+    return !call || (in.cluster.traffic.has(call->actor.client()) && !isRequestToFollow(packet));
+}
+
+bool isOfOtherCall(const ViewInput& in, const PacketView& packet) {
+    const ClientId client = (packet.from.isClient() ? packet.from : packet.to).client();
+    if (in.subject.followed == Zxid() || !in.cluster.traffic.has(client) || packet.held) return false;
+    if (packet.type == MessageType::ClientRequest) return !isRequestToFollow(packet);
+    return packet.type == MessageType::ClientReply && packet.zxid != in.subject.followed;
 }
 
 }  // namespace zab

@@ -13,9 +13,13 @@ Zxid followedWriteOf(const ViewInput& in);
 /// Returns "v36" for a write of the traffic to /config, and the zxid for any other.
 QString followedWriteName(const ViewInput& in);
 
+/// The packet carries the traffic's next write to be followed from its client, or to the leader.
+bool isRequestToFollow(const PacketView& packet);
 bool carriesWrite(const PacketView& packet);
 bool isOfFollowedWrite(const ViewInput& in, const PacketView& packet);
 /// The message belongs to the traffic, but not to the followed write.
 bool isOfOtherWrite(const ViewInput& in, const PacketView& packet);
+/// The same for a request or a reply on a client's wire.
+bool isOfOtherCall(const ViewInput& in, const PacketView& packet);
 
 }  // namespace zab

@@ -58,6 +58,16 @@ const ServerView* shownLeader(const ViewInput& in) {
     return newest;
 }
 
+Zxid inheritedWriteOf(const ViewInput& in) {
+    const ServerView* leader = in.cluster.isReal() ? nullptr : in.server(in.cluster.leader);
+    if (!leader || !leader->canCommit || leader->log.empty()) return {};
+    const Event* term = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
+    const bool isTakeover =
+        term && in.trace.lastMoment(EventKind::LeaderEstablished, term->id) && term->id >= in.cluster.experiment.first;
+    const Zxid last = leader->log.back().zxid;
+    return isTakeover && last.epoch() < leader->currentEpoch ? last : Zxid();
+}
+
 Zxid newestWriteOf(const ServerView& server) {
     if (!isRunning(server)) return std::max(server.diskLast, server.diskSnapshot);
     // A counter of 0 marks a new epoch and is no write, but it is all that a server knows of a snapshot of that name.
@@ -66,13 +76,9 @@ Zxid newestWriteOf(const ServerView& server) {
 }
 
 Zxid historyZxidOf(const ClusterView& cluster, const ServerView& server) {
-    if (!isRunning(server)) return newestWriteOf(server);
-    // A snapshot carries the leader's own zxid, such as 1.0, which is in no log. Its receiver must not look ahead.
-    const bool hasSentIt = server.serving && server.state == ServerState::Leading &&
-                           server.lastProcessed > server.lastLogged &&
-                           findBy(cluster.servers, server.lastProcessed, &ServerView::diskSnapshot);
-    if (server.state == ServerState::Looking || hasSentIt) return server.lastProcessed;
-    return std::max(server.lastLogged, server.diskSnapshot);
+    if (!isRunning(server) || cluster.isReal()) return newestWriteOf(server);
+    if (server.state == ServerState::Looking) return server.lastProcessed;
+    return std::max(server.lastLogged, server.lastProcessed);
 }
 
 int unknownServers(const ClusterView& cluster) {

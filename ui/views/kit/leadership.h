@@ -7,6 +7,10 @@
 
 namespace zab {
 
+/// Returns the newest write of an earlier epoch that the leader has committed by taking over, or zero. That is news
+/// only until the leader's first own write.
+Zxid inheritedWriteOf(const ViewInput& in);
+
 bool isLeading(const ServerView& server);
 
 /// Returns the leader that the Writes and Logs views are drawn around, or nullptr if no running server is LEADING.
@@ -25,8 +29,8 @@ QString replacedLeaderWords(const ClusterView& cluster);
 /// Returns the newest write that the server has, whether or not it is applied.
 Zxid newestWriteOf(const ServerView& server);
 
-/// Returns the zxid that the server would vote with. It differs from the newest write after a snapshot of an epoch
-/// without writes.
+/// Returns the zxid that the server would vote with, which is the one on its card. In an epoch without writes, that of
+/// the leader and of its snapshots is in no log, such as 2.0.
 Zxid historyZxidOf(const ClusterView& cluster, const ServerView& server);
 
 int unknownServers(const ClusterView& cluster);

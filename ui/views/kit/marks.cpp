@@ -254,9 +254,9 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
 
 void addFaultMark(StageScene& scene, const ViewInput& in, const Theme& theme) {
     constexpr double kHeight = 1.8, kOverlap = 0.3, kIconRoom = 1.9;
-    const QString label = in.focus ? faultLabel(*in.focus) : QString();
-    if (!in.focus || label.isEmpty()) return;
-    const ShapeGroup* client = scene.find({.kind = HitKind::Client, .client = in.focus->actor.client()});
+    const QString label = in.subject.event ? faultLabel(*in.subject.event) : QString();
+    if (!in.subject.event || label.isEmpty()) return;
+    const ShapeGroup* client = scene.find({.kind = HitKind::Client, .client = in.subject.event->actor.client()});
     if (!client) return;
     Canvas canvas(theme, scene.size, in.options.words, 0, 1, in.options.isFile ? Scaling::Slide : Scaling::Screen);
     const QRectF card(canvas.toEm(client->bounds.topLeft()), canvas.toEm(client->bounds.bottomRight()));

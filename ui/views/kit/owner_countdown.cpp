@@ -18,7 +18,7 @@ void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const Q
     const double share =
         static_cast<double>(left.us) / static_cast<double>((countdown->deadline - countdown->start).us);
     const QString words = countdownText(*countdown, in.cluster.now, in.cluster.myIds);
-    const QString time = countdownWord(left < sec(1) ? left : sec((left.us + 999'999) / 1'000'000));
+    const QString time = ViewText::tr("%1 s").arg(secondsLeftText(*countdown, in.cluster.now));
     canvas.begin(keyOf("countdown", owner.server().value, owner.client().value), {}, card);
     canvas.describe(withWaitForPlay(in, words));
     // A client has two timeouts, and only that of its session costs it a lock.

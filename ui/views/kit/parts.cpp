@@ -381,13 +381,21 @@ void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const Lo
                     {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
 }
 
-void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std::vector<EntryState> states) {
+double drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std::vector<EntryState> states) {
     std::optional<Zxid> newest;  // A standalone server writes in epoch 0.
+    std::vector<EntryState> seen{EntryState::Settled};
     for (const ServerView& server : in.cluster.servers)
-        for (const LogCell& entry : server.log)
-            if ((!newest || entry.zxid.epoch() > newest->epoch()) &&
-                canvas.has({.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}))
-                newest = entry.zxid;
+        for (const LogCell& entry : server.log) {
+            const EntryState own = entryStateOf(entry, server, in.cluster);
+            const EntryState state = own == EntryState::NotCommitted && !in.cluster.isReal() ? EntryState::OnDisk : own;
+            const bool isNewer = !newest || entry.zxid.epoch() > newest->epoch();
+            const bool isUnseen = std::ranges::count(seen, state) == 0;
+            if (!(isNewer || isUnseen) ||
+                !canvas.has({.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}))
+                continue;
+            if (isNewer) newest = entry.zxid;
+            if (isUnseen) seen.push_back(state);
+        }
     const Ink ink = entryInk(in, newest.value_or(Zxid::make(1, 0)));
     const Type type = softType(canvas);
     const auto wordOf = [&in](EntryState state) {
@@ -396,14 +404,20 @@ void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line, std:
     };
     double width = -1;
     for (const EntryState state : states) width += canvas.widthOf(wordOf(state), type) + 2.4;
-    for (; !states.empty() && width > line.width(); states.pop_back())
-        width -= canvas.widthOf(wordOf(states.back()), type) + 2.4;
+    while (!states.empty() && width > line.width()) {
+        const auto isUnseen = [&seen](EntryState state) { return std::ranges::count(seen, state) == 0; };
+        auto dropped = std::ranges::find_if(states, isUnseen);
+        if (dropped == states.end()) --dropped;
+        width -= canvas.widthOf(wordOf(*dropped), type) + 2.4;
+        states.erase(dropped);
+    }
     canvas.begin({});
     double x = line.right() - width;
     for (const EntryState state : states) {
         canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, state, ink), Edge::Normal, 0.2);
         x += canvas.text({x + 1.4, line.top(), width, line.height()}, {wordOf(state)}, type) + 2.4;
     }
+    return std::max(0.0, width);
 }
 
 }  // namespace zab

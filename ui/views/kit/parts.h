@@ -93,9 +93,10 @@ Tone toneOf(const Canvas& canvas, EntryState state, Ink ink = Ink::LogCell);
 /// Gives the entry that is being drawn its tooltip, which has both forms of the zxid if zxids are shown.
 void describeLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid zxid, QStringList lines);
 void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell);
-/// Draws the legend for as many of these states as fit, at the right end of `line`. It has the color of the newest
-/// entry that has been drawn.
-void drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line,
-                   std::vector<EntryState> states = {EntryState::Committed, EntryState::OnDisk, EntryState::NotOnDisk});
+/// Draws the legend at the right end of `line`, and returns its width. If room is short, the states that no drawn entry
+/// has go first. It has the color of the newest entry that has been drawn.
+double drawLogLegend(Canvas& canvas, const ViewInput& in, const QRectF& line,
+                     std::vector<EntryState> states = {EntryState::Committed, EntryState::OnDisk,
+                                                       EntryState::NotOnDisk});
 
 }  // namespace zab

@@ -8,7 +8,7 @@
 namespace zab {
 
 std::vector<PingPulse> pingPulsesOf(const ViewInput& in) {
-    if (in.isPlain() && in.options.hidePings) return {};
+    if (!in.cluster.playing || (in.isPlain() && in.options.hidePings)) return {};
     const auto isQuiet = [&in](const PacketView& packet) {
         return packet.held || (isPing(packet) && in.options.hidePings);
     };

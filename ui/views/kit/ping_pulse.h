@@ -12,7 +12,8 @@ struct PingPulse {
     double progress = 0;  ///< It turns back at 0.5, and is home at 1.
 };
 
-/// Returns a pulse for each working link that has just carried a ping, or none while other messages are in flight.
+/// Returns a pulse for each working link that has just carried a ping. There is none while other messages are in
+/// flight, or in a paused picture, where it would pass for one of them.
 std::vector<PingPulse> pingPulsesOf(const ViewInput& in);
 /// Returns the place of the dot, given the way of each direction.
 QPointF placeOfPing(const PingPulse& pulse, const QPolygonF& out, const QPolygonF& back);

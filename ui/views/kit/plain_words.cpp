@@ -57,6 +57,15 @@ QString clientPacketWords(const ViewInput& in, const PacketView& packet) {
     return shownErrorWord(in, errorCarriedBy(in, packet));
 }
 
+/// A DIFF is named after the last write that follows it, but what the class wants to know is where those begin.
+QString diffWords(const ViewInput& in, const PacketView& packet) {
+    const Event* plan =
+        newestUpTo(in, packet.event, EventKind::SyncPlanned, [&packet](const Event& e) { return e.peer == packet.to; });
+    const Zxid first = plan ? fields::Sync{*plan}.peerLast().next() : Zxid();
+    if (first.epoch() != packet.zxid.epoch() || first >= packet.zxid) return packetWord(packet, in.cluster.myIds);
+    return QStringLiteral("DIFF %1–%2").arg(zxidWord(first), zxidWord(packet.zxid));
+}
+
 QString serverPacketWords(const ViewInput& in, const PacketView& packet) {
     switch (packet.type) {
         case MessageType::Proposal: return carriedRequestWords(in, packet);
@@ -168,6 +177,7 @@ QString shownPacketWords(const ViewInput& in, const PacketView& packet) {
     if (packet.type == MessageType::Notification)
         return in.shows(Detail::Rounds) ? name
                                         : StageText::tr("vote %1").arg(serverWord(packet.voteLeader, in.cluster.myIds));
+    if (packet.type == MessageType::Diff) return diffWords(in, packet);
     if (Theme::packetInk(packet.type) == Ink::Sync) return name;
     if (!in.shows(Detail::Packets)) return serverPacketWords(in, packet);
     if (in.shows(Detail::Zxids)) return name;

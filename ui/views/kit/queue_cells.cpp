@@ -5,6 +5,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -30,6 +31,10 @@ QueueCellWords queueCellWords(const Canvas& canvas, const QString& whole, double
 
 /// "P1.3" or "COM /a". A packet that has no short name keeps its words.
 QString chipWords(const ViewInput& in, const PacketView& packet) {
+    // A request goes by its znode, as a write does where zxids are left out.
+    if (const Event* call = packet.type == MessageType::Request ? callCarriedBy(in, packet) : nullptr;
+        call && !namesClients(in) && !in.trace.text(call->text).empty())
+        return shortPathWord(in.trace.text(call->text));
     const QString brief = packetShortWord(packet, in.cluster.myIds);
     const qsizetype letters = brief.indexOf(QLatin1Char(' '));
     if (!in.shows(Detail::Packets) || letters < 0) return shownPacketWords(in, packet);
@@ -50,7 +55,7 @@ struct QueuePlan {
 
 /// The followed write says what it carries, and each other one is only a tick that keeps its place in the order.
 QueueCellWords wordsUnderTraffic(const Canvas& canvas, const ViewInput& in, const PacketView& packet, QSizeF room) {
-    constexpr double kForTicks = 2.4;
+    constexpr double kForTicks = 4.6;
     if (isOfOtherWrite(in, packet)) return {{}, {}, kNarrowestCell};
     const QString whole = shownPacketWords(in, packet);
     if (!isOfFollowedWrite(in, packet)) return queueCellWords(canvas, whole, 0, true);
@@ -61,11 +66,12 @@ QueueCellWords wordsUnderTraffic(const Canvas& canvas, const ViewInput& in, cons
     return words;
 }
 
-/// Where full names would hide the order of a queue, as on a phone, the cells are chips, on two rows if needed.
+/// Where full names would hide the order of a queue, as on a phone or a projector, the cells are chips, on two rows if
+/// needed.
 QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const PacketView* const> messages,
                     const QueueLane& lane) {
     const QSizeF room = lane.rect.size();
-    constexpr std::size_t kMostCells = 24, kLeastForOrder = 3;
+    constexpr std::size_t kMostCells = 24, kLeastForOrder = 4;
     messages = messages.first(std::min(messages.size(), kMostCells));
     QueuePlan plan{.rowHeight = room.height()};
     if (in.cluster.traffic.isOn && !in.isPlain()) {
@@ -80,7 +86,7 @@ QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const P
     std::size_t spokenOf = messages.size();
     while (spokenOf > 1 && isPing(*messages[spokenOf - 1])) --spokenOf;
     const std::size_t wanted = in.isPlain() ? spokenOf : std::min(messages.size(), kLeastForOrder);
-    const bool mayShorten = canvas.isNarrow() || in.isPlain();
+    const bool mayShorten = canvas.isNarrow() || canvas.isProjected() || in.isPlain();
     const bool isCrowded =
         messages.size() >= 2 && mayShorten && widthOfCells(std::span(plan.cells).first(wanted)) > room.width();
     if (!isCrowded) return plan;
@@ -139,11 +145,11 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
 
 bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {
     if (!in.isFocus(packet.from)) return false;
-    if (in.focus->kind == EventKind::PacketSent && in.focus->message == MessageType::Ack)
-        return packet.type == MessageType::Ack && packet.zxid == fields::Write{*in.focus}.zxid();
-    if (packet.event < in.focus->id) return false;
-    return packet.event == in.focus->id || in.focus->rule == RuleId::WriteForwarded ||
-           in.focus->rule == RuleId::ReadLocal;
+    if (in.subject.event->kind == EventKind::PacketSent && in.subject.event->message == MessageType::Ack)
+        return packet.type == MessageType::Ack && packet.zxid == fields::Write{*in.subject.event}.zxid();
+    if (packet.event < in.subject.event->id) return false;
+    return packet.event == in.subject.event->id || in.subject.event->rule == RuleId::WriteForwarded ||
+           in.subject.event->rule == RuleId::ReadLocal;
 }
 
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to) {
@@ -187,6 +193,9 @@ QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<con
         if (words.width > room.width() && rowsLeft > 0 && i > 0) {
             --rowsLeft;
             room = lineOf(lane.rect, room.bottom() + kCellGap - lane.rect.top(), plan.rowHeight);
+            // The second row waits at the far end, or its first cell would seem to be the next one out.
+            const double spare = room.width() - widthOfCells(std::span(plan.cells).subspan(i)) - kCellGap - 0.01;
+            if (const double gap = spare - (rest > 1 ? forRest : 0); gap > 0) take(gap);
         }
         const double most = room.width() - (rest > 1 && rowsLeft == 0 ? forRest + kCellGap : 0);
         // The first cell may lose its words, but where it has no room at all, it is counted with the rest.

@@ -54,6 +54,15 @@ const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session) 
     return findBy(cluster.clients, session, &ClientView::lastSession);
 }
 
+bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
+    const auto isWithin = [path](const std::string& top) { return path == top || path.starts_with(top + '/'); };
+    const auto ownsIt = [&](const RecipeView& recipe) {
+        return isChain(recipe.kind) ? isWithin(recipe.path) : path.starts_with(recipe.path + '/');
+    };
+    return path.size() > 1 && !isWithin("/zookeeper") && path.find("/_c_") == path.npos &&
+           std::ranges::none_of(cluster.recipes, ownsIt);
+}
+
 bool isUncommitted(const ServerView& server, const std::string& path) {
     const Znode* znode = server.tree.find(path);
     return std::ranges::any_of(server.log, [&](const LogCell& entry) {

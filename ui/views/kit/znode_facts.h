@@ -26,4 +26,7 @@ bool isUncommitted(const ServerView& server, const std::string& path);
 /// The warning for such a value. Only a server with a disabled rule serves it.
 QString uncommittedWords(const ServerView& server);
 
+/// The root, ZooKeeper's own znodes and those of recipes are never adopted by the toolbar or the cards.
+bool isUsersZnode(const ClusterView& cluster, std::string_view path);
+
 }  // namespace zab

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lower row: what the clients believe, and their buttons. Also the folds of both rows.
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/command.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/session_time.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/words/text/real_words.h"
 #include "ui/words/text/recipe_words.h"
@@ -47,6 +49,21 @@ QString noteOfLockPart(const ViewInput& in, const RecipeView& recipe, const Reci
     if (part.detail.empty() || isChain(recipe.kind) || part.role == "provide") return role;
     const QString detail = QString::fromStdString(part.detail.substr(0, 200));
     return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);
+}
+
+/// A request is only a dot on its wire, so the card says what it asks. It also says why a dead client's znode goes.
+QString noteOfLockClient(const ViewInput& in, const RecipeView& recipe, const ClientView& client) {
+    if (!isChain(recipe.kind) || isRealClient(client.id) || isQuestionOpen(in)) return {};
+    const auto isOwn = [&client](const Event& e) { return fields::Session{e}.session() == client.lastSession; };
+    const bool hasExpired = !client.alive && !shownCountdown(in, client.id) &&
+                            in.trace.newest({.kinds = {EventKind::SessionExpired}, .from = in.oldestEvent()}, isOwn);
+    if (hasExpired && in.shows(Detail::Timeouts)) return ViewText::tr("session expired");
+    if (!client.alive || client.pending.empty() || !client.pending.front().path.starts_with(recipe.path)) return {};
+    const ClientCallView& call = client.pending.front();
+    if (call.op.starts_with("create")) return ViewText::tr("sent: create");
+    if (call.op.starts_with("getChildren")) return ViewText::tr("lists the line");
+    if (call.op == "delete") return ViewText::tr("sent: delete");
+    return call.watch ? ViewText::tr("sets a watch") : QString();
 }
 
 /// If `placeOfKey` is empty, it gets the place of the plate's key, which is then left to the caller.
@@ -147,6 +164,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     }
 
     canvas.begin(keys::card(client.id), {.kind = HitKind::Client, .client = client.id}, card);
+    if (isChain(recipe.kind) && !column.path.empty()) canvas.belongsTo(keys::lockZnode(std::string(column.path)));
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
                         clientStateSentence(client, picture.in.cluster.myIds));
@@ -160,8 +178,10 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     if (canvas.hasWords() && column.part)
         canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, *column.part));
-    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(in, recipe, *column.part) : QString(),
-                  &placeOfKey);
+    QString note = noteOfLockClient(in, recipe, client);
+    if (canvas.widthOf(note, {TextSize::Small}) > plate.width() - 0.4) note.clear();
+    if (note.isEmpty() && column.part) note = noteOfLockPart(in, recipe, *column.part);
+    drawLockPlate(canvas, plate, status, note, &placeOfKey);
     if (obeys) drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
     if (obeys && column.part) drawLockButton(canvas, picture, *column.part, client, button);
     canvas.endParent(keys::card(client.id));
@@ -259,7 +279,9 @@ LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const Lo
             return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");
         default: break;
     }
-    if (column.part && column.exists() && column.owner == column.client)
+    const bool awaitsDelete =
+        !client.pending.empty() && column.part && client.pending.front().path == column.part->deleted;
+    if (awaitsDelete || (column.part && column.exists() && column.owner == column.client))
         return quiet(ViewText::tr("leaving"), {}, canvas.plain());
     return quiet(ViewText::tr("done"), {}, canvas.plain());
 }

@@ -22,11 +22,21 @@ bool hasClosedUp(const ViewInput& in, const RecipeView& recipe) {
            std::ranges::any_of(recipe.parts, holds) && !in.isPlain() && !isNarrated(in.trace);
 }
 
+/// A deleted znode keeps its column until somebody else does something in the line. A lesson may speak of it later.
+bool keepsDeletedZnode(const ViewInput& in, const RecipeView& recipe, const RecipePartView& part) {
+    using enum EventKind;
+    if (part.deleted == recipe.wake.path || in.isPlain() || isNarrated(in.trace)) return true;
+    const Event* last = in.trace.newest({.kinds = {RecipeAsked, RecipeAcquired, RecipeReleased, RecipeEnded}},
+                                        [&](const Event& e) { return in.trace.text(e.text) == recipe.path; });
+    return !last || last->actor == ActorId(part.client);
+}
+
 /// Gives each znode a column, and puts each client below its own znode.
 class LockColumnMaker {
 public:
     LockColumnMaker(const ViewInput& in, const RecipeView& recipe)
-        : m_recipe(recipe),
+        : m_in(in),
+          m_recipe(recipe),
           m_clients(in.cluster.clients),
           m_server(in.server(recipe.server)),
           m_isLine(isChain(recipe.kind)),
@@ -69,7 +79,9 @@ private:
     }
 
     bool seat(const RecipePartView& part) {
-        const std::string& own = part.znode.empty() && m_isLine && !m_hasClosedUp ? part.deleted : part.znode;
+        const bool hasLeft = part.znode.empty() && m_isLine && !m_hasClosedUp && !part.deleted.empty();
+        const std::string& own =
+            hasLeft && (find(part.deleted) || keepsDeletedZnode(m_in, m_recipe, part)) ? part.deleted : part.znode;
         LockColumn* column = own.empty() ? unconfirmedZnodeOf(part) : find(own);
         if (!column && m_isLine && !own.empty()) {
             // The server that has created it may have crashed before another one has applied it.
@@ -127,6 +139,7 @@ private:
         }
     }
 
+    const ViewInput& m_in;
     const RecipeView& m_recipe;
     const std::vector<ClientView>& m_clients;
     const ServerView* m_server;
@@ -169,6 +182,17 @@ std::string_view pathWatchedBy(const ViewInput& in, const RecipeView& recipe, co
     return watchesParent ? recipe.path : std::string_view();
 }
 
+/// A client waits from the moment it asks for a watch, but the watch exists only once its server has the request.
+bool isWatchOnItsWay(const ViewInput& in, ClientId id, std::string_view path) {
+    const ClientView* client = clientIn(in.cluster, id);
+    return client && std::ranges::any_of(in.cluster.packets, [&](const PacketView& packet) {
+               const bool isRequest = packet.from == ActorId(id) && packet.type == MessageType::ClientRequest;
+               const ClientCallView* call =
+                   isRequest ? findBy(client->pending, packet.xid, &ClientCallView::xid) : nullptr;
+               return call && call->watch && call->path == path;
+           });
+}
+
 void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe) {
     std::unordered_map<std::string_view, std::size_t> byPath;
     for (std::size_t i = 0; i < line.columns.size(); ++i)
@@ -183,12 +207,18 @@ void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe)
             line.notifications.push_back({i, byPath.at(wake.path), isInFlight});
         const auto watched = byPath.find(pathWatchedBy(in, recipe, *column.part));
         if (watched == byPath.end() || (isInFlight && watched->first == wake.path)) continue;
+        if (isWatchOnItsWay(in, column.client, watched->first)) continue;
         const bool hasYetToFire = watched->first == wake.path && !isNotified;  // its server has not applied the change
         if (hasYetToFire || line.columns[watched->second].presence != LockPresence::Deleted)
             line.watches.push_back({i, watched->second});
     }
-    // Once a herd watches again, its old notifications would only cross the new watches.
-    if (wake.notified.size() > 1 && wake.received.size() == wake.notified.size() && !line.watches.empty())
+    // Once its clients watch again, an old notification would only cross the new watches. A lesson speaks of one later.
+    const auto watchesAgain = [&line](const LockLink& old) {
+        return findBy(line.watches, old.client, &LockLink::client);
+    };
+    const bool isTold = wake.notified.size() == 1 && (in.isPlain() || isNarrated(in.trace));
+    if (!isTold && wake.received.size() == wake.notified.size() &&
+        std::ranges::any_of(line.notifications, watchesAgain))
         line.notifications.clear();
 }
 

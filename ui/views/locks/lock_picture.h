@@ -19,10 +19,11 @@ struct LockPicture {
     QRectF znode(std::size_t column) const { return cell(znodes, column); }
     QRectF card(std::size_t column) const { return cell(cards, column); }
     bool isFocusOnWake() const {
-        return in.focus && !line.notifications.empty() &&
-               (in.focus->kind == EventKind::WatchFired || in.focus->kind == EventKind::ClientWatchEvent);
+        return in.subject.event && !line.notifications.empty() &&
+               (in.subject.event->kind == EventKind::WatchFired ||
+                in.subject.event->kind == EventKind::ClientWatchEvent);
     }
-    bool isFocusOnResource() const { return in.focus && in.focus->kind == EventKind::ResourceAnswered; }
+    bool isFocusOnResource() const { return in.subject.event && in.subject.event->kind == EventKind::ResourceAnswered; }
 
 private:
     QRectF cell(const QRectF& row, std::size_t column) const {

@@ -65,7 +65,7 @@ void drawLockZnode(Canvas& canvas, const LockPicture& picture, const LockColumn&
     // A real program writes its name or its address there, which says more than the number that ZabLab gives it.
     if (picture.in.cluster.isReal() && !column.data.empty()) note = {lockDataWord(column.data), {}, true};
     if (real::unreadAt(picture.in.cluster, path)) note = {ViewText::tr("not read"), {}};
-    canvas.begin(keyOf("lock znode", path),
+    canvas.begin(keys::lockZnode(path),
                  {.kind = HitKind::RecipeZnode, .server = recipe.server, .client = column.owner, .path = path}, box);
     if (canvas.hasWords()) canvas.describe(QString::fromStdString(path), note.full);
     canvas.box(box, toneOfLockZnode(canvas, recipe, column), column.exists() ? Edge::Normal : Edge::Dashed);

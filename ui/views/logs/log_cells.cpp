@@ -139,8 +139,8 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
                        remarkOnCommitted(entry, row, in.cluster),
                        isOpen && (entry.neverCommits || entry.zxid < in.cluster.committed));
     }
-    const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned &&
-                           (in.focus->peer == ActorId(server.id) || in.cluster.subject.has(server.id));
+    const bool isPlanned = in.subject.event && in.subject.event->kind == EventKind::SyncPlanned &&
+                           (in.subject.event->peer == ActorId(server.id) || in.cluster.subject.has(server.id));
     if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
 }
 
@@ -169,7 +169,7 @@ void drawRemovedEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid
     const QRectF room = drawEntryZxid(canvas, cell, zxid, 1, tone.text, true);
     if (room.height() >= kEntryLine)
         canvas.text(room, {ViewText::tr("removed"), {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
-    if (in.isFocus(server) && in.focus->kind == EventKind::LogTruncated) canvas.focus();
+    if (in.isFocus(server) && in.subject.event->kind == EventKind::LogTruncated) canvas.focus();
 }
 
 // --- What a row has in a column --------------------------------------------------------------------------------------
@@ -281,7 +281,7 @@ void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, boo
         canvas.text(line.translated(0, 1.4),
                     {isInFlight ? ViewText::tr("in flight") : entryStateWord(EntryState::NotOnDisk), {}},
                     {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
-    const bool isOfSnapshot = in.isFocus(row.server->id) && isAboutSnapshot(*in.focus);
+    const bool isOfSnapshot = in.isFocus(row.server->id) && isAboutSnapshot(*in.subject.event);
     if (isOfSnapshot && isNew == row.newSnapshot.has_value()) canvas.focus();
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_columns.h"
+#include "ui/views/kit/room.h"
 
 #include <map>
 #include <set>
@@ -9,7 +10,7 @@ namespace {
 
 constexpr double kWidestLogColumn = 13, kFoldedLogColumn = 3.2;
 
-enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest, Selected };
+enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest, Subject, Selected };
 
 /// The most important first.
 std::vector<Zxid> rankedZxidsOf(const ViewInput& in, const std::vector<LogRow>& rows) {
@@ -31,7 +32,8 @@ std::vector<Zxid> rankedZxidsOf(const ViewInput& in, const std::vector<LogRow>& 
     }
     if (ranks.empty()) return {};
     ranks.rbegin()->second = ColumnRank::Newest;
-    if (const auto focused = focusedEntryOf(in); focused && ranks.contains(*focused)) add(*focused, ColumnRank::Newest);
+    for (auto& [zxid, rank] : ranks)
+        if (needOf(in, zxid) == Need::Subject || zxid == focusedEntryOf(in)) rank = ColumnRank::Subject;
     if (in.options.selected.kind == HitKind::LogCell && ranks.contains(in.options.selected.zxid))
         add(in.options.selected.zxid, ColumnRank::Selected);
     if (ranks.contains(in.cluster.committed)) add(in.cluster.committed, ColumnRank::EndOfLog);

@@ -20,6 +20,8 @@ QString verdictOnLog(RuleId rule, bool wins) {
 
 std::vector<LogContender> logContestOf(const ViewInput& in) {
     if (in.cluster.isReal() || !in.shows(Detail::Zxids) || isQuestionOpen(in)) return {};
+    if (const Zxid inherited = inheritedWriteOf(in); inherited != Zxid())
+        return {{in.cluster.leader, inherited, ViewText::tr("its whole log"), true, true}};
     std::vector<VoteView> votes;
     ServerId elected;
     for (const ServerView& server : in.cluster.servers) {
@@ -51,7 +53,9 @@ void drawLogContest(Canvas& canvas, const ViewInput& in, const Roster& roster, c
         const bool hasTwoLines = row->lane.height() >= 2 * kLine;
         const double height = std::min(row->lane.height(), hasTwoLines ? 2 * kLine + 0.3 : kLine + 0.2);
         const QRectF box(row->lane.right() - width, row->lane.center().y() - height / 2, width, height);
-        const QString last = ViewText::tr("last zxid %1").arg(zxidWord(one.last));
+        const QString last =
+            one.hasCommitted ? ViewText::tr("has committed") : ViewText::tr("last zxid %1").arg(zxidWord(one.last));
+        if (one.hasCommitted && !hasTwoLines) continue;
         canvas.begin(keyOf("log contender", one.server.value), {}, box);
         canvas.describe(serverWord(one.server, in.cluster.myIds), joinedByDot(last, one.verdict));
         canvas.box(box, one.isBest ? canvas.solid(Ink::Looking, Ink::OnLooking) : canvas.plain(), Edge::Thin, 0.45);

@@ -11,6 +11,7 @@ struct LogContender {
     Zxid last;
     QString verdict = {};
     bool isBest = false;
+    bool hasCommitted = false;  ///< The winner has taken over, so its log is the history.
 };
 
 /// Returns the servers that can elect one of them, with the best first. It is empty outside an election.

@@ -110,11 +110,11 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
 }
 
 std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
-    if (!in.focus) return std::nullopt;
-    const EventKind kind = in.focus->kind;
-    const bool isCopy = kind == EventKind::PacketDelivered && in.focus->message == MessageType::Proposal;
+    if (!in.subject.event) return std::nullopt;
+    const EventKind kind = in.subject.event->kind;
+    const bool isCopy = kind == EventKind::PacketDelivered && in.subject.event->message == MessageType::Proposal;
     if (isCopy || kind == EventKind::LogAppended || kind == EventKind::Committed || kind == EventKind::ProposalMade)
-        return fields::Write{*in.focus}.zxid();
+        return fields::Write{*in.subject.event}.zxid();
     return std::nullopt;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/motion/changes.h"
+#include "ui/drawing/scene/keys.h"
 
 #include <algorithm>
 
@@ -7,6 +8,9 @@ namespace zab {
 namespace {
 
 constexpr double kFadeMs = 220;
+
+/// Between two views, a message leaves the one before it appears in the other.
+double fadeMsOf(const ShapeGroup& thing) { return isMessageThing(thing) ? kFadeMs / 2 : kFadeMs; }
 
 bool hasSameShapes(const ShapeGroup& a, const ShapeGroup& b) {
     return std::ranges::equal(a.shapes, b.shapes, [](const Shape& x, const Shape& y) {
@@ -16,7 +20,8 @@ bool hasSameShapes(const ShapeGroup& a, const ShapeGroup& b) {
 
 bool isInSamePlace(const ShapeGroup& a, const ShapeGroup& b) {
     const auto stays = [](const Shape& x, const Shape& y) {
-        return x.points == y.points && (x.rect == y.rect || x.text != y.text);
+        // A shape with other words or another fill is a new mark, and does not grow out of the old one.
+        return x.points == y.points && (x.rect == y.rect || x.text != y.text || x.fill != y.fill);
     };
     return a.bounds == b.bounds && (!hasSameShapes(a, b) || std::ranges::equal(a.shapes, b.shapes, stays));
 }
@@ -56,6 +61,12 @@ bool hasOwnRoute(const ShapeGroup& thing) {
     return !thing.route.isEmpty() && thing.queue == 0 && !isMessageThing(thing);
 }
 
+bool isOfWrite(const ShapeGroup& thing) {
+    const HitKind kind = thing.target.kind;
+    return kind == HitKind::LogCell || kind == HitKind::AckLamp || kind == HitKind::Proposal ||
+           keys::isOfFollowed(thing.key);
+}
+
 bool isPartOfServerCard(const ShapeGroup& thing) {
     const HitKind kind = thing.target.kind;
     const bool isLine =
@@ -63,27 +74,12 @@ bool isPartOfServerCard(const ShapeGroup& thing) {
     return thing.target.server && (kind == HitKind::Server || kind == HitKind::Power || isLine);
 }
 
-/// The things that would sweep across a whole line of others, as the client that leaves the head of a queue would.
-QStringList keysAgainstTheStream(const QHash<QString, const ShapeGroup*>& movedFrom, const Still& to) {
-    const double far = 8 * to.em();
-    QStringList rightward;
-    bool hasStream = false;
-    for (auto moved = movedFrom.begin(); moved != movedFrom.end(); ++moved) {
-        const QPointF way = to.find(moved.key())->extent().topLeft() - moved.value()->extent().topLeft();
-        if (std::abs(way.y()) > far) continue;
-        if (way.x() > far) rightward << moved.key();
-        hasStream = hasStream || way.x() < -far;
-    }
-    return hasStream ? rightward : QStringList();
-}
-
-/// The cards that have turned into something without parts, and would leave theirs standing as they glide away.
-QStringList keysOfEmptiedCards(const QHash<QString, const ShapeGroup*>& movedFrom, const Still& from, const Still& to) {
-    QStringList keys;
-    for (const ShapeGroup& part : from.scene().things)
-        if (movedFrom.contains(part.parent) && !findBy(to.scene().things, part.parent, &ShapeGroup::parent))
-            keys << part.parent << part.key;
-    return keys;
+/// A thing that has left its parent, as the client at the head of a lock's line does, would glide across its neighbors.
+bool hasLeftParent(const ShapeGroup& thing, const Still& from, const Still& to) {
+    const ShapeGroup* was = from.find(thing.key);
+    if (was && !was->parent.isEmpty() && was->parent != thing.parent) return true;
+    const ShapeGroup* parent = to.find(thing.parent);
+    return parent && hasLeftParent(*parent, from, to);
 }
 
 }  // namespace
@@ -112,22 +108,35 @@ void Changes::addChange(Change change, const QSet<QString>& continued, const QSe
         if (thing->key.isEmpty()) continue;
         const ShapeGroup* was = before.still.find(thing->key);
         change.isSeen = change.isSeen || !was || was->shapes != thing->shapes;
-        if (was && !isInSamePlace(*was, *thing)) change.movedFrom[thing->key] = was;
+        if (was && !isInSamePlace(*was, *thing)) {
+            if (hasLeftParent(*thing, before.still, change.still)) change.appearing.insert(thing->key);
+            else change.movedFrom[thing->key] = was;
+        }
         if (was || continued.contains(thing->key)) continue;
         // A log entry that only comes into sight must not seem to be copied from the leader.
         const bool isOfLog = thing->target.kind == HitKind::LogCell || thing->target.kind == HitKind::Snapshot;
         const bool arrives = hasOwnRoute(*thing) && (!isOfLog || fedServers.contains(thing->target.server.value));
         (arrives ? change.arriving : change.appearing).insert(thing->key);
     }
-    for (const QString& key : keysAgainstTheStream(change.movedFrom, change.still) +
-                                  keysOfEmptiedCards(change.movedFrom, before.still, change.still)) {
-        change.movedFrom.remove(key);
-        change.appearing.insert(key);
-    }
     for (const ShapeGroup* thing : before.things)
         if (!thing->key.isEmpty() && !change.still.find(thing->key) && !continued.contains(thing->key))
             change.leaving.push_back(thing);
     change.isSeen = change.isSeen || !change.leaving.empty();
+    // A part cannot fade on a card that has become too small for it.
+    std::erase_if(change.leaving, [&change](const ShapeGroup* thing) {
+        const ShapeGroup* parent = thing->parent.isEmpty() ? nullptr : change.still.find(thing->parent);
+        return parent && change.movedFrom.contains(thing->parent) &&
+               parent->bounds.height() < change.movedFrom[thing->parent]->bounds.height() / 2;
+    });
+    // When the picture turns to another write, the old one's ACKs and entries must not fade below the new one's name.
+    if (std::ranges::any_of(change.leaving, [](const ShapeGroup* thing) { return keys::isOfFollowed(thing->key); })) {
+        std::erase_if(change.leaving, [&before](const ShapeGroup* thing) {
+            const ShapeGroup* parent = thing->parent.isEmpty() ? nullptr : before.still.find(thing->parent);
+            return isOfWrite(*thing) || (parent && isOfWrite(*parent));
+        });
+        for (const ShapeGroup* thing : change.things)
+            if (isOfWrite(*thing)) change.appearing.remove(thing->key);
+    }
     if (change.makesRoom)
         std::erase_if(change.leaving, [&change](const ShapeGroup* thing) {
             const auto takesItsPlace = [&](const QString& key) {
@@ -173,8 +182,10 @@ double Changes::Change::glidedAt(double ms, double atMs) const {
 }
 
 QPointF Changes::Change::wayOfParent(const ShapeGroup& part) const {
-    const ShapeGroup* from = part.parent.isEmpty() ? nullptr : movedFrom.value(part.parent);
-    return from ? still.find(part.parent)->bounds.center() - from->bounds.center() : QPointF();
+    const ShapeGroup* parent = part.parent.isEmpty() ? nullptr : still.find(part.parent);
+    if (!parent) return {};
+    const ShapeGroup* from = movedFrom.value(part.parent);
+    return from ? parent->bounds.center() - from->bounds.center() : wayOfParent(*parent);
 }
 
 std::optional<ShapeGroup> Changes::shownAt(const ShapeGroup& thing, std::span<const std::size_t> active,
@@ -187,10 +198,12 @@ std::optional<ShapeGroup> Changes::shownAt(const ShapeGroup& thing, std::span<co
         const double glided = change.glidedAt(ms, atMs) - (isPast ? 1 : 0);
         if (const ShapeGroup* from = change.movedFrom.value(thing.key))
             shiftThing(shown, *from, *change.still.find(thing.key), glided);
-        else shown.translate(change.wayOfParent(thing) * glided);
+        else if (!change.still.find(thing.key) || !m_changes[i - 1].still.find(thing.key))
+            shown.translate(change.wayOfParent(thing) * glided);
         if (!isPast && change.displaced.contains(thing.key))
             shown.opacity *= 1 - softShareOf(ms, atMs - kGlideMs, kFadeMs);
-        if (isPast && change.appearing.contains(thing.key)) shown.opacity *= softShareOf(ms, atMs, kFadeMs);
+        if (isPast && change.appearing.contains(thing.key))
+            shown.opacity *= softShareOf(ms, atMs + kFadeMs - fadeMsOf(thing), fadeMsOf(thing));
         if (isPast && change.arriving.contains(thing.key) && !thing.route.isEmpty())
             makePartlyAbsent(shown, thing.route.first(), 1 - softShareOf(ms, atMs, kGlideMs));
     }
@@ -225,7 +238,7 @@ void Changes::addTo(StageScene& frame, const Schedule& schedule, double ms,
         for (const ShapeGroup* thing : m_changes[i].leaving) {
             if (i > now || (!m_isOtherView && m_changes[now].still.find(thing->key))) continue;
             const bool travels = hasOwnRoute(*thing) && !m_isOtherView;
-            const double absence = softShareOf(ms + 1, schedule.msOf(i), travels ? kGlideMs : kFadeMs);
+            const double absence = softShareOf(ms + 1, schedule.msOf(i), travels ? kGlideMs : fadeMsOf(*thing));
             if (absence == 1) continue;
             ShapeGroup& ghost = frame.things.emplace_back(*thing);
             makePartlyAbsent(ghost, travels ? thing->route.last() : thing->bounds.center(), absence);

@@ -169,8 +169,8 @@ Flight::Flight(const ShapeGroup& traveler, const FlightEnd& from, const FlightEn
     for (double* part : {&m_parts.exit, &m_parts.approach})
         if (*part < scene.em()) m_parts.onRoute += std::exchange(*part, 0);
     m_looks = looksToward(from, start, own, scene.em());
-    // A cell that stays in its place would grow at once, before the one ahead has made room.
-    if (m_length < 1 && traveler.queue != 0 && from.kind == FlightEnd::Kind::Place) {
+    // A traveler that stays in its place would take its last look at once, long before it is due.
+    if (m_length < 1 && from.kind == FlightEnd::Kind::Place) {
         m_looks = {m_looks.front(), m_looks.front()};
         return;
     }
@@ -199,7 +199,11 @@ ShapeGroup Flight::at(double distance) const {
     ShapeGroup thing = m_traveler;
     thing.bounds = box.rect;
     if (nearer.hasOwnBox && !box.rect.isEmpty()) thing.shapes.push_back(box);
-    if (std::ranges::all_of(nearer.content, fits)) std::ranges::copy(nearer.content, std::back_inserter(thing.shapes));
+    // While a message changes its size, the shorter of its two labels keeps it from being blank.
+    const Look& farther = change < 0.5 ? to : from;
+    const bool keepsLabel = m_traveler.queue != 0 && farther.box.fill == nearer.box.fill;
+    const Look& worded = std::ranges::all_of(nearer.content, fits) || !keepsLabel ? nearer : farther;
+    if (std::ranges::all_of(worded.content, fits)) std::ranges::copy(worded.content, std::back_inserter(thing.shapes));
     const QPolygonF route = std::exchange(thing.route, {});
     thing.translate(pointAlong(m_way, distance));
     thing.route = route;

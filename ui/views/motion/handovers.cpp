@@ -32,6 +32,15 @@ std::vector<const ShapeGroup*> resultsOfHandover(const Handover& handover, const
     return results;
 }
 
+/// Returns the still in which a new entry gets onto its disk, or else the end of the motion.
+std::size_t stillOfSaving(const ShapeGroup& result, std::span<const Still> stills, std::size_t still) {
+    if (result.target.kind != HitKind::LogCell) return stills.size();
+    const ServerId owner = result.target.server;
+    while (++still < stills.size())
+        if (serverIn(stills[still].view(), owner)->lastSynced >= result.target.zxid) break;
+    return still;
+}
+
 bool followsOtherWrite(const Still& still, Zxid write) {
     const auto isOfOther = [own = keys::followed(write)](const ShapeGroup& thing) {
         return keys::isOfFollowed(thing.key) && !thing.key.startsWith(own);
@@ -39,13 +48,13 @@ bool followsOtherWrite(const Still& still, Zxid write) {
     return write != Zxid() && still.view().traffic.isOn && std::ranges::any_of(still.scene().things, isOfOther);
 }
 
-/// A watch fires because its znode has changed.
-QStringList keysOfWatches(const Still& before, const Still& after) {
-    QStringList watches;
+/// What is drawn on a znode changes with it, and a watch fires because its znode has changed.
+QStringList keysThatFollow(const ShapeGroup& znode, const Still& before, const Still& after) {
+    QStringList followers;
     for (const Still* still : {&before, &after})
         for (const ShapeGroup& thing : still->scene().things)
-            if (keys::isOfWatch(thing.key)) watches << thing.key;
-    return watches;
+            if (keys::isOfWatch(thing.key) || thing.parent == znode.key) followers << thing.key;
+    return followers;
 }
 
 }  // namespace
@@ -75,7 +84,7 @@ void Handovers::add(const Handover& handover, const ShapeGroup& result, std::spa
     };
     for (const Anchor& anchor : handover.origins) {
         const QString key = anchor.key + keys::paneOf(result.key);
-        const ShapeGroup* origin = after.find(key) && !handover.endsInEvent ? after.find(key) : before.find(key);
+        const ShapeGroup* origin = after.find(key) ? after.find(key) : before.find(key);
         if (!origin || origin->shapes.empty()) continue;
         if (bodyOf(*origin).intersects(bodyOf(result))) return;
         const bool isValue = result.target.kind == HitKind::Value;
@@ -83,20 +92,15 @@ void Handovers::add(const Handover& handover, const ShapeGroup& result, std::spa
         const ShapeGroup token =
             isWords ? valueTagOf(*origin, result, after.em()) : tokenOf(handover, *origin, result, after.em());
         const FlightEnd to = isWords ? FlightEnd{Kind::Place, &token} : endAt(result, isValue);
-        std::size_t readyAt = still;
-        while (readyAt > 0 && stills[readyAt - 1].find(key)) --readyAt;
         return m_tokens.push_back({Flight(token, endAt(*origin, anchor.isContainer), to, after), still, result.key,
-                                   result.target, handover.endsInEvent, readyAt,
-                                   isValue && !isWords ? keysOfWatches(before, after) : QStringList()});
+                                   result.target,
+                                   isValue && !isWords ? keysThatFollow(result, before, after) : QStringList(),
+                                   stillOfSaving(result, stills, still)});
     }
 }
 
 void Handovers::askForTime(Schedule& schedule) const {
-    for (const Token& token : m_tokens) {
-        // An origin that has just appeared must land before anything can leave it.
-        if (token.endsInEvent) schedule.require(token.readyAt, token.still, (token.readyAt > 0 ? 2 : 1) * kHandoverMs);
-        else schedule.require(token.still, schedule.end(), kHandoverMs);
-    }
+    for (const Token& token : m_tokens) schedule.require(token.still, token.landsBy, kHandoverMs);
 }
 
 double Handovers::msOfValues(std::size_t still, ServerId server) const {
@@ -109,7 +113,7 @@ double Handovers::msOfValues(std::size_t still, ServerId server) const {
 double Handovers::msUntilTold(std::size_t still) const {
     const auto isAwaited = [still](const Token& token) {
         const bool isConsequence = token.target.kind == HitKind::Value || token.target.kind == HitKind::LogCell;
-        return token.still == still && !token.endsInEvent && !isConsequence;
+        return token.still == still && !isConsequence;
     };
     return std::ranges::any_of(m_tokens, isAwaited) ? kHandoverMs : 0;
 }
@@ -125,7 +129,7 @@ QHash<QString, std::size_t> Handovers::awaitedAt(const Schedule& schedule, doubl
     QHash<QString, std::size_t> awaited;
     for (const Token& token : m_tokens) {
         const double sinceMs = ms - schedule.msOf(token.still);
-        if (token.endsInEvent || sinceMs < 0 || sinceMs >= kHandoverMs) continue;
+        if (sinceMs < 0 || sinceMs >= kHandoverMs) continue;
         for (const QString& key : token.followers + QStringList(token.result))
             if (!awaited.contains(key)) awaited[key] = token.still - 1;
     }
@@ -134,7 +138,7 @@ QHash<QString, std::size_t> Handovers::awaitedAt(const Schedule& schedule, doubl
 
 void Handovers::addTo(StageScene& frame, const Schedule& schedule, double ms) const {
     for (const Token& token : m_tokens) {
-        const double startMs = schedule.msOf(token.still) - (token.endsInEvent ? kHandoverMs : 0);
+        const double startMs = schedule.msOf(token.still);
         if (ms >= startMs && ms < startMs + kHandoverMs)
             frame.things.push_back(token.flight.at(softShareOf(ms, startMs, kHandoverMs) * token.flight.length()));
     }

@@ -17,7 +17,7 @@ public:
     void askForTime(Schedule& schedule) const;
     /// Returns for how long after that still a value of the server is on its way.
     double msOfValues(std::size_t still, ServerId server) const;
-    /// The same for a token without which the picture would contradict a caption, as an unchanged vote does.
+    /// The same for a token without which the picture would contradict a caption, as a watch that is not set yet does.
     double msUntilTold(std::size_t still) const;
     /// Returns the keys of the things that a token travels into at that still.
     QSet<QString> resultsAt(std::size_t still) const;
@@ -30,10 +30,10 @@ private:
         Flight flight;
         std::size_t still = 0;
         QString result;
-        HitTarget target;  ///< of the result
-        bool endsInEvent = false;
-        std::size_t readyAt = 0;     ///< Its origin is in the picture from this still on.
+        HitTarget target;            ///< of the result
         QStringList followers = {};  ///< These things change because of the result, so they wait for it.
+        /// A leader counts itself once its entry is on disk, so the entry must have landed by this still.
+        std::size_t landsBy = 0;
     };
     void add(const Handover& handover, const ShapeGroup& result, std::span<const Still> stills, std::size_t still);
 

@@ -13,7 +13,7 @@ namespace {
 /// A whole hop takes these three. The approach is the same for all, so messages also leave their lanes in order.
 constexpr double kExitMs = 170, kRouteMs = 500, kApproachMs = 210;
 constexpr double kLeastMsPerEm = 8, kLeastGapPixels = 6;
-constexpr double kShortestHopMs = 620, kShortestLegMs = 140, kMessageFadeMs = 220, kFallMs = 650;
+constexpr double kShortestHopMs = 620, kShortestLegMs = 140, kMessageFadeMs = 220, kReplaceMs = 130, kFallMs = 650;
 
 const PacketView* packetOfThing(const ShapeGroup& message, const Still& still) {
     return findBy(still.view().packets, message.target.sequence, &PacketView::sequence);
@@ -37,7 +37,7 @@ bool isPutBack(const ShapeGroup& before, const ShapeGroup& after, double em) {
 /// The same holds when the picture is rearranged around a message.
 bool hasOtherRoute(const ShapeGroup& before, const ShapeGroup& after, double em) {
     const auto isFar = [em](QPointF a, QPointF b) { return (a - b).manhattanLength() > 3 * em; };
-    if (before.route.isEmpty() || after.route.isEmpty()) return false;
+    if (before.route.isEmpty() || after.route.isEmpty()) return before.route.isEmpty() != after.route.isEmpty();
     const QPointF place = bodyOf(before).center();
     const auto offRouteOf = [place](const ShapeGroup& one) {
         return QLineF(place, pointAlong(one.route, distanceAlong(one.route, place))).length();
@@ -46,9 +46,10 @@ bool hasOtherRoute(const ShapeGroup& before, const ShapeGroup& after, double em)
            isFar(before.route.last(), after.route.last());
 }
 
-/// A tick that becomes a labeled cell would push back the cells behind it.
+/// A cell that gets a longer label would swell over the cells behind it, and so would a tick that gets one at all.
 bool growsInQueue(const ShapeGroup& before, const ShapeGroup& after, double em) {
-    return after.queue != 0 && (bodyOf(before).width() < em) != (bodyOf(after).width() < em);
+    const double from = bodyOf(before).width(), to = bodyOf(after).width();
+    return after.queue != 0 && (to > from + em || (from < em) != (to < em));
 }
 
 /// A cell that fades in at its last place would stand still while the others move, so it starts a little before it.
@@ -111,6 +112,11 @@ Journeys::Journeys(std::span<const Still> stills, const Trace& trace, const Hand
             std::vector<Sighting>& own =
                 sightings[{thing.target.event, thing.target.sequence, keys::paneOf(thing.key)}];
             const bool isLast = i + 1 == stills.size();
+            // Only the last picture binds a message to a look, so one that ends sooner keeps the look that it has.
+            if (!own.empty() && growsInQueue(*own.back().atLast, thing, em) && !stills.back().find(thing.key)) {
+                own.back().last = i;
+                continue;
+            }
             if (!own.empty() &&
                 (hasOtherRoute(*own.back().atLast, thing, em) || growsInQueue(*own.back().atLast, thing, em) ||
                  (isLast && isPutBack(*own.back().atFirst, thing, em)))) {
@@ -140,8 +146,9 @@ Journeys::Fate Journeys::fateOf(const Sighting& seen, const Event* end, const In
     const bool hasEnded = end && end->id < in.stills[next].events();
     if (hasEnded && end->kind == EventKind::PacketLost) return Fate::IsLost;
     if (hasEnded && in.isStep) return Fate::Arrives;
+    if (seen.isReplaced) return Fate::IsReplaced;
     const bool isAtEnd = seen.last > 0 && in.stills[seen.last].events() == in.stills.back().events();
-    return isAtEnd && !seen.isReplaced ? Fate::IsLeftOut : Fate::IsHidden;
+    return isAtEnd ? Fate::IsLeftOut : Fate::IsHidden;
 }
 
 void Journeys::add(const Sighting& seen, const Input& in) {
@@ -215,7 +222,9 @@ void Journeys::giveTime(Journey& journey, const Sighting& seen, const Input& in)
 void Journeys::askForTime(Schedule& schedule) const {
     std::vector<const Journey*> arrivals;
     for (const Journey& journey : m_journeys) {
-        const bool hasOwnPace = journey.fate == Fate::IsHidden || journey.isHeldAtEnd;
+        const bool hasOwnPace =
+            journey.fate == Fate::IsHidden || journey.fate == Fate::IsReplaced || journey.isHeldAtEnd;
+        if (journey.fate == Fate::IsReplaced) schedule.require(journey.firstStill, journey.movesUntil, kReplaceMs);
         schedule.require(journey.movesFrom, hasOwnPace ? schedule.end() : journey.movesUntil, journey.neededMs());
         if (journey.fadesIn || journey.fate == Fate::IsLeftOut)
             schedule.require(journey.firstStill, schedule.end(), kMessageFadeMs);
@@ -295,6 +304,7 @@ double Journeys::Journey::opacityAt(const Schedule& schedule, double ms) const {
     const double shownMs = schedule.msOf(firstStill) + delayMs, endMs = schedule.msOf(movesUntil);
     double opacity = fadesIn ? softShareOf(ms, shownMs, std::clamp((endMs - shownMs) / 2, 1.0, kMessageFadeMs)) : 1;
     if (fate == Fate::IsLeftOut) opacity *= 1 - softShareOf(ms, endMs - kMessageFadeMs, kMessageFadeMs);
+    if (fate == Fate::IsReplaced) opacity *= 1 - softShareOf(ms, endMs - kReplaceMs, kReplaceMs);
     if (ms < endMs || (fate != Fate::IsLost && fate != Fate::IsHidden)) return opacity;
     const double gone = std::min(1.0, (ms + 1 - endMs) / (fate == Fate::IsLost ? kFallMs : kMessageFadeMs));
     return opacity * (1 - gone * gone);

@@ -29,8 +29,9 @@ private:
         GoesOn,
         Arrives,
         IsLost,
-        IsHidden,   ///< The view stops showing it.
-        IsLeftOut,  ///< It goes on, but would crowd the picture at rest.
+        IsHidden,    ///< The view stops showing it.
+        IsReplaced,  ///< It goes on in another place, and must not be seen in both.
+        IsLeftOut,   ///< It goes on, but would crowd the picture at rest.
     };
     /// The stills that show one message, and what it looks like in the first and the last of them.
     struct Sighting {

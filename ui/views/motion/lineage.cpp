@@ -43,26 +43,19 @@ Anchors originsOfNotification(const Event& sent, const Trace& trace) {
     return origins;
 }
 
-std::optional<Handover> handoverOf(const Event& e, const Event* arrival, const Trace& trace) {
+std::optional<Handover> handoverOf(const Event& e, const Trace& trace) {
     using enum Handover::Way;
     const fields::Write write{e};
     switch (e.kind) {
         case EventKind::ProposalMade:
-            return Handover{{proposalAnchor(e.actor, write.zxid())}, {entryAnchor(e.actor, write.zxid())}};
-        case EventKind::AckCounted:
-            if (e.peer != e.actor) return std::nullopt;
-            return Handover{.origins = {entryAnchor(e.actor, write.zxid())},
-                            .results = {checkAnchor(e.actor, e.actor, write.zxid())},
-                            .endsInEvent = true};
+            return Handover{.origins = {proposalAnchor(e.actor, write.zxid())},
+                            .results = {entryAnchor(e.actor, write.zxid())},
+                            .write = write.zxid()};
         case EventKind::TxnApplied:
-            return Handover{.origins = {entryAnchor(e.actor, write.zxid()), cardAnchor(e.actor)},
+            return Handover{.origins = {entryAnchor(e.actor, write.zxid())},
                             .way = BelowRow,
                             .resultsLike = {HitKind::Value, e.actor.server()},
                             .write = write.zxid()};
-        case EventKind::VoteChanged:
-            if (!arrival || arrival->actor != e.actor || fields::Vote{e}.candidate() == e.actor.server())
-                return std::nullopt;
-            return Handover{{ballotAnchor(e.actor, arrival->peer)}, {{keys::tally(e.actor.server())}}, BelowRow};
         case EventKind::WatchSet: {
             Anchors bands = watchAnchors(trace.text(e.text), false);
             bands.push_back(watchAnchors(trace.text(e.text), true).front());
@@ -126,12 +119,15 @@ Anchors resultsOfMessage(const Event& sent, const Event* arrival, const Trace& t
 
 std::vector<Handover> handoversAmong(const Trace& trace, EventId first, EventId end) {
     std::vector<Handover> handovers;
-    const Event* arrival = nullptr;
     for (EventId id = first; id < std::min(end, trace.size()); ++id) {
         const Event& e = trace.at(id);
-        if (e.kind == EventKind::PacketDelivered) arrival = &e;
         if (e.kind == EventKind::Command) handovers.clear();
-        if (std::optional<Handover> handover = handoverOf(e, arrival, trace)) handovers.push_back(*std::move(handover));
+        // An entry that its leader has counted is on disk, and can no longer be on its way there.
+        if (e.kind == EventKind::AckCounted && e.peer == e.actor)
+            std::erase_if(handovers, [&e](const Handover& one) {
+                return one.way == Handover::Way::AlongRow && one.write == fields::Write{e}.zxid();
+            });
+        if (std::optional<Handover> handover = handoverOf(e, trace)) handovers.push_back(*std::move(handover));
     }
     return handovers;
 }

@@ -36,8 +36,6 @@ struct Handover {
     const char* icon = nullptr;
     /// Besides `results`, it leads to the things of this kind and owner that have changed.
     HitTarget resultsLike = {};
-    /// The event is the token's arrival, and not its departure.
-    bool endsInEvent = false;
     /// A picture that follows another write leaves the token out.
     Zxid write = {};
 };

@@ -54,9 +54,10 @@ StageOptions optionsInsideStep(const StageOptions& earlier, const StageOptions& 
     inside.reasons = earlier.reasons;
     inside.evidence.clear();
     inside.highlights.clear();
+    inside.result.clear();
     inside.invited.reset();
     const std::optional<Badge>&before = earlier.badge.condition, &after = later.badge.condition;
-    const bool badgeLasts = before && after && before->clause.id == after->clause.id;
+    const bool badgeLasts = before && after && before->clause == after->clause;
     inside.badge.condition = badgeLasts ? before : std::nullopt;
     return inside;
 }

@@ -6,6 +6,7 @@
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/room.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/overview/overview_parts.h"
 #include "ui/words/text/stage_words.h"
@@ -15,7 +16,7 @@ namespace {
 
 constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
 constexpr std::array kClientCards{QSizeF(14.6, 5.8), QSizeF(10.8, 5.8)};
-constexpr QSizeF kClientChip{6.2, 2.1};
+constexpr QSizeF kClientChip{6.2, 2.1}, kClientName{3, 1.6};
 
 void drawSeenZxid(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line,
                   Qt::Alignment align) {
@@ -139,6 +140,16 @@ std::optional<QRectF> placeForChip(ServerId home, QSizeF size, const Ways& ways,
     return clear ? clear : room.placeBeside(home, std::array{size}, ways, true);
 }
 
+/// Where the servers fill their side, a corner is the last place for a client that the caption names. It may be null.
+QRectF freeCornerOf(const Canvas& canvas, const SidePlace& side) {
+    const QRectF top(
+        {side.frame.right() - kClientName.width() - 0.4, side.title.center().y() - kClientName.height() / 2},
+        kClientName);
+    for (const QRectF& corner : {top, top.translated(0, side.frame.bottom() - 0.2 - top.bottom())})
+        if (canvas.isBlankInFrame(corner.adjusted(0, 0.3, 0, -0.3))) return corner;
+    return {};
+}
+
 /// False if there is no room.
 bool drawPile(Canvas& canvas, ServerId home, int count, bool isRest, const Floor& floor, const Ways& ways,
               FreeRoom& room, const MyIds& ids) {
@@ -170,16 +181,27 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
         std::stable_partition(ordered.begin(), ordered.end(), [&in](const auto& one) {
             return in.cluster.experiment.participants.has(one.second->id);
         });
+    sortByNeed(ordered, in, [](const auto& one) { return one.second->id; });
     for (const auto& [home, client] : ordered) {
         if (const auto own = floor.clients.find(client->id); own != floor.clients.end()) {
             drawLargeClient(canvas, in, *client, own->second, floor.cards.at(home), ways, home);
             continue;
         }
-        const bool isLarge = areFew || in.options.selected.client == client->id;
+        const bool isNamed = needOf(in, client->id) == Need::Subject && in.subject.actors.size() <= kMostClientCards;
+        const bool isLarge = areFew || in.options.selected.client == client->id || isNamed;
         const bool isShown = isLarge || (clients.at(home).size() <= kMostClientsAtServer && floor.cards.size() <= 7);
         std::optional<QRectF> place;
         if (isLarge) place = room.placeBeside(home, kClientCards, ways);
         if (!place && isShown) place = placeForChip(home, kClientChip, ways, room);
+        // A card with only its name still says where the client is, and can be dragged.
+        if (!place && isLarge) place = placeForChip(home, kClientName, ways, room);
+        const bool needsCorner = !place && isNamed && floor.sides.size() > 1;
+        if (const QRectF corner = needsCorner ? freeCornerOf(canvas, floor.sideOf(home)) : QRectF(); !corner.isNull()) {
+            drawClientCard(canvas, in, *client, corner, {});
+            drawCountdownOn(canvas, in, client->id, corner);
+            room.take(corner);
+            continue;
+        }
         if (!place) {
             ++counted[home];
             continue;

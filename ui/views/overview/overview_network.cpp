@@ -111,7 +111,7 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     canvas.box(pill, packet.held || packet.stale ? Tone{canvas.plain().fill, tone.edge, canvas.plain().text} : tone,
                packet.held ? Edge::Dashed : Edge::Thin, size.height() / 2);
     room.take(pill);
-    if (in.focus && in.focus->id == packet.event) canvas.focus();
+    if (in.subject.event && in.subject.event->id == packet.event) canvas.focus();
     if (words.isEmpty()) return true;
     canvas.text(pill, {words}, type);
     const QLineF unit = ahead.unitVector();
@@ -162,11 +162,11 @@ void drawPingPulses(Canvas& canvas, const ViewInput& in, const Ways& ways, const
         if (room.isFree(centeredAt(place, {0.6, 0.6}))) drawPingPulse(canvas, pulse, place);
         const QPointF center = wayAhead(way, 0.5).p1();
         canvas.begin(keyOf("name of ping", pulse.learner.value));
-        for (const QPointF offset : {QPointF(2.1, 0), QPointF(0, -1.1), QPointF(-1.8, -1), QPointF(1.8, -1)}) {
-            const QRectF label = centeredAt(center + offset, {2.6, 1.2});
+        for (const QPointF offset : {QPointF(3.1, 0), QPointF(0, -1.1), QPointF(-2.8, -1), QPointF(2.8, -1)}) {
+            const QRectF label = centeredAt(center + offset, {4.6, 1.2});
             if (isNamed || !room.isFree(label) || ways.cross(grown(label, 0.3), {}, true)) continue;
-            isNamed =
-                canvas.text(label, {ViewText::tr("ping"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter)) > 0;
+            isNamed = canvas.text(label, {ViewText::tr("last ping"), {}},
+                                  softType(canvas, TextSize::Small, Qt::AlignHCenter)) > 0;
         }
     }
 }

@@ -5,6 +5,7 @@
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/room.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/overview/overview_parts.h"
 #include "ui/words/text/stage_words.h"
@@ -56,7 +57,7 @@ double drawOwnVote(Canvas& canvas, const ServerView& server, QRectF line, const 
 
 void drawLastZxid(Canvas& canvas, const ViewInput& in, const ServerView& server, QRectF line) {
     line.setRight(line.right() - drawOwnVote(canvas, server, line, in.cluster.myIds));
-    const QString zxid = zxidWord(newestWriteOf(server));
+    const QString zxid = zxidWord(historyZxidOf(in.cluster, server));
     const bool hasWrites = newestWriteOf(server) != Zxid();
     QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
     const bool hasEmptyDisk = !hasWrites && !isRunning(server) && server.acceptedEpoch <= 0 && !in.cluster.isReal();
@@ -201,6 +202,8 @@ void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& s
 
 void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRoom& room) {
     const bool listsDiffer = voterListsDiffer(in.cluster);
+    std::vector<std::string> paths = in.options.paths;
+    if (floor.valueRows < paths.size()) sortByNeed(paths, in);
     for (const ServerView& server : in.cluster.servers) {
         const QRectF card = floor.cards.at(server.id);
         if (hasFewParts(in)) {
@@ -220,7 +223,7 @@ void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRo
             row = lineOf(inside, kZxidLine + 0.1, kValuePitch - 0.2, -0.2);
         });
         for (std::size_t i = 0; i < floor.valueRows; ++i, row.translate(0, kValuePitch))
-            drawValue(canvas, in, server, in.options.paths[i], row);
+            drawValue(canvas, in, server, paths[i], row);
         drawCountdownOn(canvas, in, server.id, card, countdown);
     }
 }

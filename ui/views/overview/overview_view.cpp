@@ -127,6 +127,11 @@ void drawOverview(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     if (in.isPlain() && in.shows(Detail::Acks)) overview::drawLeadersCount(canvas, in, floor, ways, room);
     if (!in.shows(Detail::Servers)) return;
     const overview::UndrawnMessages messages = overview::drawTraffic(canvas, in, ways, room);
+    // A client may have taken the corner of that side.
+    for (const ActorId named : in.subject.actors)
+        if (const QRectF card = canvas.boundsOf({.kind = HitKind::Client, .client = named.client()});
+            card.intersects(spareLine))
+            spareLine.setRight(std::max(spareLine.left(), card.left() - 0.3));
     overview::drawOmissions(canvas, spareLine, messages, hiddenClients,
                             static_cast<int>(in.options.paths.size() - floor.valueRows));
 }

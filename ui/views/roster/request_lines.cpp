@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/roster/request_lines.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/countdown.h"
@@ -24,6 +25,7 @@ struct RequestWay {
     SessionId session = {};
     ServerId server = {}, leader = {};  ///< that it was sent to, and forwarded to
     Zxid zxid = {};
+    std::vector<Zxid> overtakers = {};  ///< These writes were proposed while the request was on its way.
     bool wasRead = false;
 };
 
@@ -39,6 +41,7 @@ void followRequest(RequestWay& way, ClientId client, const Event& e) {
     } else if (e.kind == EventKind::ProposalMade) {
         const fields::Proposal proposal{{e}};
         if (proposal.session() == way.session && proposal.xid() == way.xid) way.zxid = proposal.zxid();
+        else way.overtakers.push_back(proposal.zxid());
     } else if (e.kind == EventKind::ReplySent && isOfClient && isThis()) {
         way.wasRead = !way.leader && !isWrite(fields::Call{e}.op());
     }
@@ -70,6 +73,17 @@ std::pair<QString, QString> requestWayWords(const RequestWay& way, const MyIds& 
     return {way.leader ? ViewText::tr("sent to %1, forwarded to %2, and numbered %3").arg(server, leader, zxid)
                        : ViewText::tr("sent to %1 and numbered %2").arg(server, zxid),
             ViewText::tr("zxid %1").arg(zxid)};
+}
+
+/// In a race, the leader refuses a write because another one has changed its znode first.
+QString lostRaceWords(const ViewInput& in, const RequestWay& way) {
+    const ServerView* leader = in.server(way.leader ? way.leader : way.server);
+    if (!leader || !way.request || !isRefusedWrite(*leader, way.zxid)) return {};
+    for (const Zxid zxid : way.overtakers)
+        if (const LogCell* entry = entryAt(leader->log, zxid);
+            entry && !isRefusedWrite(*entry) && entry->path == way.request->path())
+            return ViewText::tr("refused: %1 came first").arg(zxidWord(zxid));
+    return {};
 }
 
 /// The next packet to arrive at either end of its connection; nullptr if there is none.
@@ -119,13 +133,15 @@ FontRole fontOfCall(const LastCall& last) {
 }
 
 /// Returns the width of the words, with a gap after each part.
-double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
+double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line,
+                          bool isReplyInFlight) {
     LastCall last = lastCallOf(in, client);
     if (last.outcome.isEmpty()) return 0;
     const bool isSingle = !last.isOfRecipe && !client.loading && client.outstanding <= 1;
     const RequestWay way = isSingle ? requestWayOf(in, client.id) : RequestWay();
     if (client.outstanding > 1 && last.isOpen)
         last.outcome = ViewText::tr("%n calls waiting", nullptr, client.outstanding);
+    else if (last.isOpen && isReplyInFlight) last.outcome.clear();  // The words of that reply follow.
     last.outcome = joinedByDot(last.outcome, actualVersionWords(in, client, way));
     const TextSize size = line.width() >= 36 ? TextSize::Body : TextSize::Small;
     Type outcome{size, FontRole::Strong};
@@ -148,10 +164,14 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
     canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
     // Once the reply is in, the way says nothing new, unless it was a local read or a caption may speak of it.
     const bool isAnswered = !last.isOpen && client.answer.error != ErrorCode::ConnectionLoss;
+    if (last.outcome.isEmpty() && !way.wasRead) return call + 1;
     if (in.isPlain() || (isAnswered && !way.wasRead && !isNarrated(in.trace))) return words.width() + 1;
+    const QRectF rest = line.adjusted(words.width() + 1, 0, 0, 0);
+    const Type refusal{size, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)};
+    if (const double race = canvas.text(rest, {lostRaceWords(in, way), {}}, refusal); race > 0)
+        return words.width() + race + 2;
     const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
-    const double used =
-        canvas.text(line.adjusted(words.width() + 1, 0, 0, 0), {full, brief, {}}, softType(canvas, size));
+    const double used = canvas.text(rest, {full, brief, {}}, softType(canvas, size));
     return words.width() + 1 + (used > 0 ? used + 1 : 0);
 }
 
@@ -163,9 +183,12 @@ void drawRequestLine(Canvas& canvas, const ViewInput& in, const ClientRow& row, 
     if (packet && packet->type == MessageType::ClientRequest && !in.isPlain()) packet = nullptr;
     const QString name = packet ? wordsWithServer(in, *packet) : QString();
     const double width = packet ? std::min(line.width() / 2, canvas.widthOf(name, type) + 0.1) : 0;
-    line.setLeft(line.left() + drawCallAndOutcome(canvas, in, *row.client, line.adjusted(0, 0, -width - 1, 0)));
-    // Under traffic, these words would only flash.
-    if (packet && (packet->held || !in.cluster.playing || !in.cluster.traffic.isOn)) {
+    // Under traffic, the packet's words would only flash.
+    const bool isNamed = packet && (packet->held || !in.cluster.playing || !in.cluster.traffic.isOn);
+    const bool isReply = isNamed && packet->type == MessageType::ClientReply && packet->xid > 0 && !packet->held;
+    line.setLeft(line.left() +
+                 drawCallAndOutcome(canvas, in, *row.client, line.adjusted(0, 0, -width - 1, 0), isReply));
+    if (isNamed) {
         canvas.begin(keyOf("on wire of", row.client->id.value));
         canvas.userText({line.topLeft(), QSizeF(width, line.height())}, name, type);
         line.setLeft(line.left() + width + 1);

@@ -6,6 +6,7 @@
 #include "engine/simulator/world/command.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/client_words.h"
+#include "ui/views/kit/room.h"
 
 namespace zab {
 namespace {
@@ -46,10 +47,11 @@ double serverPitchFor(double height, double servers, double usualBelow) {
 }
 
 /// A leader keeps its row before a server that is down, and that one before the others.
-void foldServers(Roster& roster, std::vector<const ServerView*>& servers, std::size_t rows) {
+void foldServers(Roster& roster, const ViewInput& in, std::vector<const ServerView*>& servers, std::size_t rows) {
     std::ranges::stable_sort(servers, std::greater(), [](const ServerView* server) {
         return std::pair(isRunning(*server) && server->state == ServerState::Leading, server->life != ServerLife::Up);
     });
+    sortByNeed(servers, in, &ServerView::id);
     roster.folded.assign(servers.begin() + static_cast<std::ptrdiff_t>(rows), servers.end());
     servers.resize(rows);
     for (auto* part : {&servers, &roster.folded}) std::ranges::sort(*part, {}, &ServerView::id);
@@ -65,7 +67,7 @@ double placeServers(Roster& roster, const ViewInput& in, const QRectF& column, b
                                       : roomBelowServers(column.height(), count, clients, isNarrow);
     const double pitch = serverPitchFor(column.height(), count, below);
     const auto fitting = static_cast<std::size_t>((column.height() - kBadgeLineHeight - 0.29) / pitch);
-    if (fitting < servers.size()) foldServers(roster, servers, std::max<std::size_t>(2, fitting) - 1);
+    if (fitting < servers.size()) foldServers(roster, in, servers, std::max<std::size_t>(2, fitting) - 1);
     QRectF card = lineOf(column, 0, std::min(kHighestCard, pitch - std::clamp(0.3 * (pitch - 2.1), 0.16, 0.6)));
     for (const ServerView* server : servers) {
         roster.servers.push_back(
@@ -104,8 +106,9 @@ void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
         // Under load, another client would have acted last in every frame.
         const EventId acted = isBusy(client) ? 0 : lastActed[client->id];
         const bool isIdle = isAnyBusy && !isBusy(client) && !isWaiting && !isInTrouble && acted == 0;
-        return std::tuple(!isIdle, isParticipant, isWaiting, isInTrouble, !isBusy(client), acted);
+        return std::tuple(!isIdle, isParticipant, isInTrouble, !isBusy(client), acted);
     });
+    sortByNeed(clients, in, &ClientView::id);
 }
 
 /// The administrator's client leaves by itself, and keeps no row.
@@ -124,6 +127,7 @@ void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {
     roster.chips.assign(clients.begin() + static_cast<std::ptrdiff_t>(rows), clients.end());
     clients.resize(rows);
     for (auto* part : {&clients, &roster.chips}) std::ranges::sort(*part, {}, &ClientView::id);
+    sortByNeed(roster.chips, in, &ClientView::id);
     if (clients.empty()) return;
     const double pitch = std::min(kHighestClientPitch, (column.height() + 0.1) / static_cast<double>(rows));
     QRectF card = lineOf(column, 0, pitch - (pitch > 2.6 ? 0.45 : 0.25));
@@ -184,6 +188,9 @@ Roster rosterOf(const Canvas& canvas, const ViewInput& in, const QRectF& area, b
     roster.below = {QPointF(view.left(), std::min(end, bottom + kClientsGap)), QPointF(view.right(), end)};
     if (hasClients)
         placeClients(roster, in, {column.left(), roster.below.top(), column.width(), roster.below.height()});
+    for (const ActorId named : in.subject.actors)
+        if (const ClientView* client = clientIn(in.cluster, named); client && !hasClients && isOnStage(*client))
+            roster.chips.push_back(client);
     // A what-if has a badge, even in the plain picture of its lesson.
     if (in.options.badge.hasRow) roster.below.setBottom(std::max(roster.below.top(), aboveFooter));
     return roster;

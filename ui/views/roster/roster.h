@@ -48,7 +48,7 @@ struct Roster {
     bool isNarrow() const { return lanes.width() < 25; }
 };
 
-/// `hasClients`: false to leave their room empty.
+/// `hasClients`: false to leave out all but those that the caption names, which become chips.
 Roster rosterOf(const Canvas& canvas, const ViewInput& in, const QRectF& area, bool hasClients);
 
 }  // namespace zab

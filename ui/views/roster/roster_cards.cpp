@@ -13,6 +13,7 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/quorum_words.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 namespace {
@@ -146,10 +147,8 @@ void drawFoldedCard(Canvas& canvas, const ViewInput& in, const Roster& roster) {
 
 QString rosterStateOf(const ViewInput& in, const ClientView& client) {
     const Countdown* countdown = shownCountdown(in, client.id);
-    if (countdown && countdown->kind == Countdown::Kind::SessionExpires && client.alive && !client.frozen) {
-        const SimTime left = std::max(SimTime(), countdown->deadline - in.cluster.now);
-        return ViewText::tr("expires in %1").arg(countdownWord(sec((left.us + 999'999) / 1'000'000)));
-    }
+    if (countdown && countdown->kind == Countdown::Kind::SessionExpires && client.alive && !client.frozen)
+        return ViewText::tr("expires in %1").arg(ViewText::tr("%1 s").arg(secondsLeftText(*countdown, in.cluster.now)));
     const QString trouble = troubleOf(in, client);
     return trouble.isEmpty() ? ViewText::tr("on %1").arg(serverWord(client.server, in.cluster.myIds)) : trouble;
 }
@@ -181,14 +180,14 @@ void vacateRowsOfDrawnClients(const Canvas& canvas, Roster& roster) {
     std::erase_if(roster.chips, isDrawn);
 }
 
-void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster, const std::vector<Zxid>& atStake) {
     const LetteredSides sides = letteredSidesOf(in);
     const bool listsDiffer = voterListsDiffer(in.cluster);
     drawRosterSummary(canvas, in, sides, roster.summary);
     drawClientWires(canvas, in, roster, sides.empty() ? 0 : kSideTagWidth + 0.15);
     for (const ServerRow& row : roster.servers) {
         drawSideTag(canvas, sides, row.server->id, row.server->id, row.card);
-        drawServerWithLines(canvas, in, row, listsDiffer);
+        drawServerWithLines(canvas, in, row, listsDiffer, atStake);
     }
     drawFoldedCard(canvas, in, roster);
     for (const ClientRow& row : roster.clients) {

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster);
+void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster, const std::vector<Zxid>& atStake);
 /// Removes the clients whose cards the view has drawn elsewhere.
 void vacateRowsOfDrawnClients(const Canvas& canvas, Roster& roster);
 

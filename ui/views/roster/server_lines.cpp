@@ -10,6 +10,7 @@
 #include "ui/views/kit/server_conditions.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/views/roster/write_at_stake.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
@@ -44,8 +45,8 @@ bool wasRequestedBeforeRemoval(const ViewInput& in, const std::string& path) {
 
 /// What the user follows, or else what the traffic keeps changing.
 std::vector<std::string> followedPathsOf(const ViewInput& in) {
-    if (in.options.paths.empty() && in.cluster.traffic.isOn) return {std::string(TrafficJob::kConfig)};
     std::vector<std::string> paths = in.options.paths;
+    if (paths.empty() && in.cluster.traffic.isOn) paths.emplace_back(TrafficJob::kConfig);
     // A lesson's znode means nothing to a newcomer before somebody has written it.
     const auto isUnwritten = [&in](const std::string& path) {
         const auto hasIt = [&path](const ServerView& server) {
@@ -98,9 +99,7 @@ bool isPartitioned(const ViewInput& in, const ServerView& server) {
 }
 
 ServerCondition progressOf(const ViewInput& in, const ServerView& server) {
-    const Zxid newest =
-        std::max(newestWriteOf(server), in.cluster.isReal() ? Zxid() : historyZxidOf(in.cluster, server));
-    const QString zxid = zxidWord(newest), brief = ViewText::tr("zxid %1").arg(zxid);
+    const QString zxid = zxidWord(historyZxidOf(in.cluster, server)), brief = ViewText::tr("zxid %1").arg(zxid);
     if (!server.known.hasZxid || in.isPlain()) return {};
     if (!isRunning(server)) return {ViewText::tr("zxid %1 on disk").arg(zxid), Ink::LineStrong, brief};
     if (!server.known.hasEpoch) return {brief, Ink::LineStrong};
@@ -117,7 +116,10 @@ std::vector<CardLine> cardLinesOf(const ViewInput& in, const ServerView& server,
         lines.push_back({Kind::Wait});
     std::optional<ServerCondition> cut = cutLinksOf(in, server);
     for (const ServerCondition& condition : conditionsOf(in, server, listsDiffer)) {
-        const bool isUrgent = condition.icon != nullptr || server.life == ServerLife::Frozen || !server.votes();
+        // Under traffic, a server that still catches up would pass for one that serves an old value.
+        const bool catchesUp = in.cluster.traffic.isOn && isRunning(server) && !server.serving && server.leader;
+        const bool isUrgent =
+            condition.icon != nullptr || catchesUp || server.life == ServerLife::Frozen || !server.votes();
         (isUrgent ? lines : lesser).push_back({Kind::Words, condition});
     }
     if (cut && isPartitioned(in, server)) {
@@ -168,7 +170,8 @@ void drawTroubleSign(Canvas& canvas, const ServerRow& row, const ServerCondition
 
 }  // namespace
 
-void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& row, bool listsDiffer) {
+void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& row, bool listsDiffer,
+                         const std::vector<Zxid>& atStake) {
     using Kind = CardLine::Kind;
     const ServerView& server = *row.server;
     const std::vector<CardLine> lines = cardLinesOf(in, server, listsDiffer);
@@ -176,10 +179,24 @@ void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& r
     const double head = headHeightOf(row.card), margin = row.card.width() < 11.5 ? 0.45 : 0.7;
     const double pitch =
         std::min(1.45, (row.card.height() - head - 0.05) / std::max<double>(1, static_cast<double>(room)));
-    const auto placeOf = [&](std::size_t index) {
+    const auto wholeLine = [&](std::size_t index) {
         const bool isBesideButton = head < 1.8 && in.options.powerButtons;
         return lineOf(row.card, head - 0.12 + pitch * static_cast<double>(index), pitch, margin)
             .adjusted(0, 0, isBesideButton ? -2 * kButtonRadius : 0.2, 0);
+    };
+    // The entries get the card's last line, or share it.
+    const QRectF lastLine = room > 0 ? wholeLine(room - 1) : QRectF();
+    std::vector<Zxid> writes = atStake;
+    // Beside a value, an older entry would pass for the write that has made it.
+    for (const std::string& path : shown == room && room > 0 ? lines[room - 1].paths : std::vector<std::string>())
+        if (const Znode* znode = server.tree.find(path))
+            std::erase_if(writes, [znode](Zxid write) { return write < znode->mzxid; });
+    const std::vector<WriteAtStake> entries =
+        placeWritesAtStake(canvas, server, writes, lastLine, shown < room ? 1 : 0.4);
+    const auto placeOf = [&](std::size_t index) {
+        QRectF line = wholeLine(index);
+        if (index + 1 == room && !entries.empty()) line.setRight(entries.front().cell.left() - 0.2);
+        return line;
     };
     const auto drawWords = [&](const QRectF&) {
         QStringList all{serverSentence(in, server)};
@@ -203,6 +220,7 @@ void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& r
             part.translate(part.width(), 0);
         }
     }
+    for (const WriteAtStake& entry : entries) drawWriteAtStake(canvas, in, server, entry);
     const auto isTrouble = [](const CardLine& line) { return line.words.icon != nullptr; };
     const auto hidden = std::find_if(lines.begin() + static_cast<std::ptrdiff_t>(shown), lines.end(), isTrouble);
     if (hidden != lines.end()) drawTroubleSign(canvas, row, hidden->words);
@@ -227,8 +245,12 @@ double drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& serv
     if (isOpen) {  // the warning stays even where the value has no room
         type = {TextSize::Small, FontRole::Body, Qt::AlignLeft, canvas.color(Ink::DownText)};
         words = joinedByDot(value, uncommittedWords(server));
-        for (const QString& shorter : {joinedByDot(value, ViewText::tr("not committed")),
-                                       ViewText::tr("%1: not committed").arg(name), ViewText::tr("not committed")})
+        // With one znode on the cards, its name alone would say that the znode itself is not committed.
+        const bool namesValue = znode && !znode->data.empty() && in.options.paths.size() <= 1;
+        for (const QString& shorter :
+             {joinedByDot(value, ViewText::tr("not committed")),
+              ViewText::tr("%1: not committed").arg(namesValue ? quotedData(znode->data, 8) : name),
+              ViewText::tr("not committed")})
             if (canvas.widthOf(words, type) > line.width()) words = shorter;
     }
     if (canvas.widthOf(words, type) > line.width()) type.size = TextSize::Small;
@@ -241,7 +263,8 @@ double drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& serv
     if (canvas.hasWords())
         canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)),
                         isOpen ? value + QLatin1Char('\n') + uncommittedWords(server) : value);
-    const bool isRead = in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && !in.cluster.traffic.isOn;
+    const bool isRead =
+        in.isFocus(server.id) && in.subject.event->rule == RuleId::ReadLocal && !in.cluster.traffic.isOn;
     if (znode && isRead && in.options.paths.size() == 1) canvas.focus();
     canvas.userText(line, words, type);
     return width;

@@ -7,7 +7,8 @@
 namespace zab {
 
 /// `listsDiffer` is voterListsDiffer().
-void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& row, bool listsDiffer);
+void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& row, bool listsDiffer,
+                         const std::vector<Zxid>& atStake);
 
 /// Returns the followed znodes that don't fit on the server's card.
 std::vector<std::string> valuesLeftOff(const ViewInput& in, const ServerRow& row);

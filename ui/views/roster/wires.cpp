@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/roster/wires.h"
 
+#include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/queue_cells.h"
 #include "ui/views/kit/ways.h"
@@ -87,12 +88,17 @@ void drawWireToken(Canvas& canvas, const ViewInput& in, const WireToken& token, 
     }
     if (packet.held) tone = {canvas.color(Ink::Surface), tone.edge, canvas.color(Ink::Text)};
     // Beside the tags of a partition, a narrow view leaves room only for a dot.
-    const double radius = std::clamp(center.x() + 0.2, 0.25, kWireTokenRadius);
+    double radius = std::clamp(center.x() + 0.2, 0.25, kWireTokenRadius);
+    if (isOfOtherCall(in, packet)) {
+        tone = canvas.solid(Ink::LineStrong, Ink::Text);
+        radius = std::min(radius, 0.3);
+    }
     beginMessage(canvas, in, packet, {center - QPointF(radius, radius), QSizeF(2, 2) * radius});
     canvas.travels(token.way);
     canvas.circle(center, radius, tone, packet.held ? Edge::Dashed : Edge::Thin);
     const bool isNamed =
-        packet.type == MessageType::ClientRequest && isClear && token.hasRoomForName && namesClients(in) &&
+        packet.type == MessageType::ClientRequest && radius > 0.5 && isClear && token.hasRoomForName &&
+        namesClients(in) &&
         canvas.text({center - QPointF(radius, radius), QSizeF(2, 2) * radius}, {clientWord(packet.from.client()), {}},
                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter}) > 0;
     if (radius > 0.5 && !isNamed) canvas.icon(center, 1, icon, tone.text);

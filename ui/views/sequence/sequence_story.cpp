@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/base/one_of.h"
+#include "engine/simulator/calls/call_history.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/command_traits.h"
 #include "engine/simulator/world/scenario.h"
@@ -45,11 +46,6 @@ std::vector<const Event*> landmarksBefore(const ViewInput& in, const Roster* ros
     return events;
 }
 
-QString sequenceActionWords(const Command& command, const MyIds& ids) {
-    const auto* partition = std::get_if<Partition>(&command);
-    return partition ? ViewText::tr("partition: %1").arg(partitionWords(*partition, ids)) : commandWords(command, ids);
-}
-
 /// The faults that no repair had followed by `start`. A lane's band already shows that it is down or cut off.
 std::vector<SequenceColumn> earlierFaultsOf(const ViewInput& in, EventId start) {
     using Part = CommandTraits::Part;
@@ -90,6 +86,13 @@ std::vector<SequenceColumn> earlierFaultsOf(const ViewInput& in, EventId start) 
     return columns;
 }
 
+/// The diagram covers its experiment, and also the span of the clients' history if that belongs with it.
+EventId startOfSequence(const ViewInput& in) {
+    const EventId question = in.cluster.question.first, experiment = in.cluster.experiment.first;
+    const EventId calls = in.options.isUnfolded ? callHistoryOf(in.trace, question).first : question;
+    return calls == kNoEvent ? experiment : std::min(experiment, calls);
+}
+
 /// Whether the column has something that must stay before whatever that actor does next. A server's inbox does not
 /// count, or no broadcast would stay in one piece.
 bool hasStepOf(const SequenceColumn& column, ActorId actor) {
@@ -111,7 +114,7 @@ std::vector<ActorId> SequenceColumn::lanes() const {
 }
 
 SequenceReader::SequenceReader(const ViewInput& in, const Roster* roster)
-    : m_in(in), m_roster(roster), m_start(std::max(in.trace.beginning().event, in.cluster.experiment.first)) {
+    : m_in(in), m_roster(roster), m_start(std::max(in.trace.beginning().event, startOfSequence(in))) {
     m_story.together = std::max(msec(60), in.cluster.traffic.delay * 3);
     for (const ClientView& client : in.cluster.clients) m_owners[client.lastSession] = client.id;
 }
@@ -446,6 +449,11 @@ void SequenceReader::finish() {
     std::vector<Column> earlier = earlierFaultsOf(m_in, m_start);
     for (Column& column : earlier) column.from = column.to = columns.empty() ? m_in.cluster.now : columns.front().from;
     columns.insert(columns.begin(), earlier.begin(), earlier.end());
+}
+
+QString sequenceActionWords(const Command& command, const MyIds& ids) {
+    const auto* partition = std::get_if<Partition>(&command);
+    return partition ? ViewText::tr("partition: %1").arg(partitionWords(*partition, ids)) : commandWords(command, ids);
 }
 
 SequenceStory sequenceStoryOf(const ViewInput& in, const Roster* roster) { return SequenceReader(in, roster).read(); }

@@ -105,6 +105,9 @@ struct SequenceStory {
 /// of clients that take no part. With a `roster`, it skips the past of clients that have no row there.
 SequenceStory sequenceStoryOf(const ViewInput& in, const Roster* roster = nullptr);
 
+/// The label of a fault or a repair.
+QString sequenceActionWords(const Command& command, const MyIds& ids);
+
 /// Whether the rule has a mark of its own. Other turning points are drawn by the kind of their event.
 bool hasSequenceMark(RuleId rule);
 

@@ -3,6 +3,7 @@
 
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/views/sequence/sequence_controls.h"
 #include "ui/views/sequence/sequence_layout.h"
 #include "ui/views/sequence/sequence_strokes.h"
 #include "ui/words/text/event_text.h"
@@ -13,7 +14,6 @@
 namespace zab {
 namespace {
 
-constexpr QLatin1String kCutOffKey("sequence is cut off");
 /// The target of a part has its kind below this factor, and its number in the column above it.
 constexpr std::size_t kSequenceKinds = 8;
 using ColumnKind = SequenceColumn::Kind;
@@ -340,14 +340,7 @@ void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vecto
 void drawSequenceScrolling(Canvas& canvas, const ViewInput& in, const SequencePage& page, const QRectF& line) {
     const std::size_t stride = std::max<std::size_t>(2, page.placed.size() / 3), end = page.first + page.placed.size();
     const auto draw = [&](bool isLater, std::size_t first) {
-        const QRectF button(line.right() - (isLater ? 1.9 : 4.1), line.top() + 0.1, 1.9, line.height() - 0.2);
-        canvas.begin(keyOf("scroll", isLater ? 1 : 0),
-                     {.kind = HitKind::Scroll, .sequence = isLater ? 1U : 0U, .event = page.columns[first].first},
-                     button);
-        canvas.describe(isLater ? ViewText::tr("Show later steps") : ViewText::tr("Show earlier steps"));
-        const bool isUrged = isLater || page.isCutOff;
-        canvas.box(button, isUrged ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
-        canvas.text(button, {isLater ? QStringLiteral("→") : QStringLiteral("←")}, kSequenceLabelType);
+        drawScrollButton(canvas, line, isLater, page.columns[first].first, isLater || page.isCutOff);
     };
     if (in.options.isFile || page.columns.empty()) return;
     if (page.first > 0 || (page.sumsUpSetUp && !in.options.sequenceStart))
@@ -366,9 +359,11 @@ void drawSequenceNotes(Canvas& canvas, const ViewInput& in, const Roster& roster
     else if (page.depth == SequenceDepth::Outline) notes << ViewText::tr("Waits and ordinary messages are left out.");
     if (story.hasTrafficSample) notes << ViewText::tr("Only one of the traffic's writes is shown.");
     else if (in.cluster.traffic.isOn) notes << ViewText::tr("The traffic's own writes are left out.");
-    canvas.begin(page.isCutOff ? QString(kCutOffKey) : QString());
-    if (notes.isEmpty() || !canvas.isBlank(roster.footer.adjusted(0, 0.4, 0, -0.4))) return;
-    canvas.text(roster.footer, {paragraphText(notes), notes.front(), {}}, softType(canvas));
+    if (page.isCutOff) markAsCutOff(canvas);
+    const QRectF line = roster.footer.adjusted(0, 0, -drawFoldButton(canvas, in, roster.footer, ViewKind::History), 0);
+    if (notes.isEmpty() || !canvas.isBlank(line.adjusted(0, 0.4, 0, -0.4))) return;
+    canvas.begin({});
+    canvas.text(line, {paragraphText(notes), notes.front(), {}}, softType(canvas));
 }
 
 }  // namespace
@@ -383,7 +378,7 @@ void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     // On a phone, the buttons for scrolling need the title's line.
     constexpr double kLeastForTitle = 11;
     if (roster.title.width() >= kLeastForTitle)
-        drawHeading(canvas, roster.title.adjusted(0, 0, -4.3, 0), ViewText::tr("Sequence"));
+        drawHeading(canvas, roster.title.adjusted(0, 0, -kScrollButtonsWidth, 0), ViewText::tr("Sequence"));
     drawSequenceScrolling(canvas, in, page, roster.title);
     drawSequenceChapters(canvas, roster, page.placed);
     for (const ServerRow& row : roster.servers) drawSequenceLane(canvas, roster, story, page, row.server->id);
@@ -406,10 +401,6 @@ void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster) {
 
 bool repeatsSequenceLabel(const HitTarget& target) {
     return target.kind == HitKind::Moment && target.sequence >= kSequenceKinds;
-}
-
-bool isSequenceCutOff(const StageScene& scene) {
-    return findBy(scene.things, QString(kCutOffKey), &ShapeGroup::key) != nullptr;
 }
 
 }  // namespace zab

@@ -11,7 +11,4 @@ void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster);
 /// Whether the target is an arrow or a mark whose label says the same and leads to the same step.
 bool repeatsSequenceLabel(const HitTarget& target);
 
-/// Whether the scene has a Sequence view that is too small for the whole experiment.
-bool isSequenceCutOff(const StageScene& scene);
-
 }  // namespace zab

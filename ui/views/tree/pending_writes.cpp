@@ -71,8 +71,14 @@ std::vector<PendingWrite> pendingWritesOn(const ViewInput& in, const ServerView&
         const ClientView* client = sessions[zxid] ? ownerOfSession(in.cluster, sessions[zxid]) : nullptr;
         writes.push_back({entry->path, std::string(opName(entry->op)), client ? client->id : ClientId()});
     }
+    // No server knows of a request that is still on its client's wire.
+    const auto isOnWire = [&in](const OpenWriteCall& open) {
+        return std::ranges::any_of(in.cluster.packets, [&open](const PacketView& packet) {
+            return packet.from == ActorId(open.client->id) && packet.xid == open.call->xid;
+        });
+    };
     for (const auto& [key, open] : calls)
-        if (open.isRecent) writes.push_back({open.call->path, open.call->op, open.client->id});
+        if (open.isRecent && !isOnWire(open)) writes.push_back({open.call->path, open.call->op, open.client->id});
     return writes;
 }
 

@@ -5,6 +5,7 @@
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/room.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/tree_facts.h"
@@ -182,10 +183,11 @@ void sortByRelevance(std::vector<const ClientView*>& clients, const ViewInput& i
     for (const PacketView& packet : in.cluster.packets)
         if (!packet.watchPath.empty()) notified.insert(packet.to.client().value);
     std::ranges::stable_sort(clients, std::greater(), [&](const ClientView* client) {
-        return std::tuple(
-            client == opened, client->id == in.options.selected.client, notified.contains(client->id.value),
-            in.hasEarlierExperiments && in.cluster.experiment.participants.has(client->id),
-            owners.contains(client->lastSession), owners.contains(client->lastSession) || client->connected);
+        return std::tuple(client == opened, client->id == in.options.selected.client, needOf(in, client->id),
+                          notified.contains(client->id.value),
+                          in.hasEarlierExperiments && in.cluster.experiment.participants.has(client->id),
+                          owners.contains(client->lastSession),
+                          owners.contains(client->lastSession) || client->connected);
     });
 }
 

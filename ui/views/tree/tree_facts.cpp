@@ -63,8 +63,8 @@ const ServerView* treeServerOf(const ViewInput& in) {
 // --- Znodes ----------------------------------------------------------------------------------------------------------
 
 std::string znodeInFocus(const ViewInput& in) {
-    if (!in.focus) return {};
-    const Event& e = *in.focus;
+    if (!in.subject.event) return {};
+    const Event& e = *in.subject.event;
     if (e.kind == EventKind::WatchSet || e.kind == EventKind::WatchFired) return std::string(in.trace.text(e.text));
     const bool isWrite = e.kind == EventKind::Committed || e.kind == EventKind::TxnApplied;
     const ServerView* server = isWrite ? in.server(e.actor.server()) : nullptr;
@@ -79,6 +79,7 @@ std::vector<std::string> activePaths(const ViewInput& in, const ServerView& show
     list.allow(4);
     list.add(znodeInFocus(in));
     if (in.options.selected.kind == HitKind::Value) list.add(in.options.selected.path);
+    for (const std::string& path : in.subject.paths) list.add(path);
     for (const PacketView& packet : in.cluster.packets)
         if (!packet.watchPath.empty()) list.add(packet.watchPath);
     list.allow(4);
@@ -143,7 +144,7 @@ const ClientView* requestedClient(const ViewInput& in) {
 const ClientView* notifiedClient(const ViewInput& in) {
     if (!in.shows(Detail::Threads)) return nullptr;
     if (in.cluster.playing && in.cluster.traffic.isOn) return nullptr;  // the cards would never be still
-    if (in.focus && isNotifying(*in.focus)) return clientIn(in.cluster, in.focus->actor);
+    if (in.subject.event && isNotifying(*in.subject.event)) return clientIn(in.cluster, in.subject.event->actor);
     const auto found = std::ranges::find_if(in.cluster.clients, hasNotificationInside);
     return found == in.cluster.clients.end() ? nullptr : &*found;
 }

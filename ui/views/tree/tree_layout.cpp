@@ -68,7 +68,7 @@ std::pair<double, double> znodeWidthsOf(const Canvas& canvas, const TreeLayout& 
     if (item.isRest) return {6, 6};
     const double name =
         std::min(11 * style.scale, canvas.widthOf(znodeLabel(item.path).left(40), style.nameType())) + 1.7;
-    const double bands = layout.bandsHeight(index) > 0 ? 9.5 : 0;
+    const double bands = layout.bandsHeight(index) > 0 ? (canvas.isProjected() ? 11 : 9.5) : 0;
     const bool isOwned = item.znode && item.znode->isEphemeral();
     // The same for every value, so that a write moves nothing.
     const bool hasValue = !item.znode || !item.znode->data.empty() || item.children.empty();

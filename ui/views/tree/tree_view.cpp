@@ -27,7 +27,9 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
         return;
     }
     const Zxid zxid = in.cluster.isReal() ? shown->lastCommitted : shown->lastProcessed;
-    QString remark = in.shows(Detail::Zxids) ? ViewText::tr("at zxid %1").arg(zxidWord(zxid)) : QString();
+    // The server's card has the last zxid that it has logged, which may be a later one.
+    const QString words = canvas.isNarrow() ? ViewText::tr("at zxid %1") : ViewText::tr("applied up to %1");
+    QString remark = in.shows(Detail::Zxids) ? words.arg(zxidWord(zxid)) : QString();
     if (!in.cluster.isReal() && !shown->serving) remark = ViewText::tr("not serving");
     const ServerView* chosen = in.server(in.options.treeServer);
     if (chosen && chosen != shown && !isRunning(*chosen) && chosen->known.state != Certainty::Unknown)
@@ -153,7 +155,8 @@ void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotificatio
                             packetState(*packet, in.cluster.now, in.cluster.myIds));
     canvas.travels(QPolygonF(way) << card->socketPort());
     canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, pill.height() / 2);
-    if (in.focus && in.focus->kind == EventKind::WatchFired && (in.focus->peer == packet->to || in.isFocus(packet->to)))
+    if (in.subject.event && in.subject.event->kind == EventKind::WatchFired &&
+        (in.subject.event->peer == packet->to || in.cluster.subject.has(packet->to)))
         canvas.focus();
     if (text.isEmpty()) canvas.icon(pill.center(), 1.1, "observer", canvas.color(Ink::OnLooking));
     else canvas.text(pill, {text}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
@@ -193,7 +196,9 @@ TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
     constexpr double kLeastLane = 3;
     const double folded = std::clamp(width * (in.isPlain() ? 0.3 : 0.23), 12.5, 18.0),
                  lane = std::clamp((width - 40) * 0.42, kLeastLane, 11.0);
-    if (!requestedClient(in)) return {folded, folded + lane - kLeastLane, folded + lane};
+    const bool mayUnfold = width >= 44 && in.shows(Detail::Threads) && !in.isPlain() && !in.cluster.traffic.isOn;
+    const double unfolded = std::max(folded + lane - kLeastLane, mayUnfold ? kLeastThreadsWidth : 0);
+    if (!requestedClient(in)) return {folded, unfolded, std::max(folded + lane, unfolded + 0.6)};
     // Whoever opens a client wants its queue and the steps of its watches, which matter more than a wide tree.
     const double open = std::clamp(std::max(width * 0.42, std::min(width - 14, 27.5)), kLeastThreadsWidth, 31.0);
     return {folded, open, open + (width < 56 ? 2 : lane)};

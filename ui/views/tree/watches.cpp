@@ -68,13 +68,17 @@ QString watcherNames(const Watchers& watchers, bool withServers, const MyIds& id
 }
 
 /// The longest first.
-QStringList watchBandWordings(WatchBand band, const Watchers& watchers, const MyIds& ids) {
+QStringList watchBandWordings(WatchBand band, const Watchers& watchers, ServerId shown, const MyIds& ids) {
     const std::array brief{ViewText::tr("data: %1"), ViewText::tr("child: %1"), ViewText::tr("persistent: %1"),
                            ViewText::tr("recursive: %1"), ViewText::tr("spent: %1")};
     const QString names = watcherNames(watchers, false, ids), full = ViewText::tr("%1: %2").arg(watchBandName(band));
     const QString& shortForm = brief.at(static_cast<std::size_t>(band));
     QStringList wordings;
     if (watchers.count == 1 && band != WatchBand::Spent) wordings << full.arg(watcherNames(watchers, true, ids));
+    // Only the client's own server has the watch, so on another server's tree, that name matters more than the kind.
+    if (watchers.count == 1 && band != WatchBand::Spent && !watchers.first.empty() &&
+        watchers.first.front().second != shown)
+        wordings << shortForm.arg(watcherNames(watchers, true, ids)) << watcherNames(watchers, true, ids);
     return wordings << full.arg(names) << shortForm.arg(names) << names
                     << ViewText::tr("%n clients", nullptr, watchers.count);
 }
@@ -205,7 +209,7 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids) {
 }
 
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
-                    const ViewInput& in) {
+                    const ViewInput& in, ServerId shown) {
     const MyIds& ids = in.cluster.myIds;
     const double pitch = box.height() / static_cast<double>(watches.size());
     double top = -0.1;
@@ -216,7 +220,7 @@ void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnod
         const HitTarget watch{.kind = HitKind::Watch, .server = server, .client = client, .path = path};
         canvas.begin(keys::watches(path, band), client ? watch : HitTarget(), line);
         if (client && canvas.hasWords()) canvas.describe(watchBandName(band), watcherNames(watchers, true, ids));
-        QStringList wordings = watchBandWordings(band, watchers, ids);
+        QStringList wordings = watchBandWordings(band, watchers, shown, ids);
         if (!in.shows(Detail::Calls) && band == WatchBand::Data)
             wordings = {ViewText::tr("watch: %1").arg(watcherNames(watchers, false, ids)), wordings.back()};
         drawWatchBand(canvas, band, line, wordings);

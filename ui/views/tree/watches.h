@@ -32,7 +32,7 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids);
 
 /// The bands fill `box`.
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
-                    const ViewInput& in);
+                    const ViewInput& in, ServerId shown);
 void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRectF& room);
 
 /// The tables of a client's watches: its server's and its own. Their height is 0 if it has never asked for a watch.

@@ -261,10 +261,11 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
     } else {
         writeZnodeLine(canvas, in, facts, head, layout.style);
     }
-    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in);
+    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in, server);
     if (index == 0) return;
     if (isCard) drawZnodeTags(canvas, in, facts, box);
     drawZnodeFold(canvas, in, item, head);
+    canvas.endParent(keys::znode(item.path));
 }
 
 /// A branch to or from a znode outside the window ends at the window's edge.

@@ -6,6 +6,7 @@
 #include "ui/views/kit/followed_write.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/room.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/writes/writes_parts.h"
 #include "ui/words/text/quorum_words.h"
@@ -14,7 +15,7 @@
 namespace zab {
 namespace {
 
-constexpr double kWideColumn = 7.6, kNarrowColumn = 2.9, kNarrowestSlot = 1.05;
+constexpr double kWideColumn = 7.6, kNarrowestSlot = 1.05;
 
 struct AckCountWords {
     QString full, brief;
@@ -39,7 +40,7 @@ AckCountWords ackCountWords(const AckCounter& counter, const ClusterView& view, 
     const int count = static_cast<int>(proposal.acks.size()), needed = leader.needed;
     return {ViewText::tr("has %1, needs %2").arg(count).arg(needed),
             hasSlots ? QString() : acksAgainstQuorum({count, needed}),
-            ViewText::tr("%1, needs %2").arg(count).arg(needed)};
+            hasSlots ? ViewText::tr("has %1").arg(count) : ViewText::tr("%1, needs %2").arg(count).arg(needed)};
 }
 
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
@@ -56,7 +57,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     Tone tone = canvas.plain();
     const bool isFocus = focusedZxid(in, leader.id) == proposal.zxid;
     tone.edge = canvas.color(isFocus ? Ink::Leading : Ink::Line);
-    if (proposal.zxid == in.followed) tone.fill = canvas.color(Ink::Highlight);
+    if (proposal.zxid == in.subject.followed) tone.fill = canvas.color(Ink::Highlight);
     if (isRefused) tone = canvas.tinted(Ink::Down);
     canvas.box(head, tone, isFocus ? Edge::Bold : Edge::Thin, 0.4);
     const Type name{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
@@ -76,13 +77,15 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
         write = writeWord(*entry).replace(QLatin1String("setData"), QLatin1String("set"));
         op = entry->path.empty() ? QString() : write.section(u' ', 0, 0).section(u'(', 0, 0);
         if (entry->op == OpCode::CreateSession) op = ViewText::tr("session");
-        if (proposal.zxid == in.followed && followedWriteName(in) != zxid) write = op = followedWriteName(in);
+        if (proposal.zxid == in.subject.followed && followedWriteName(in) != zxid) write = op = followedWriteName(in);
         if (isRefused && !counter.isCommitted) op = ViewText::tr("refused");
     }
     const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };
     if (canvas.text(lineOf(room, 0.08, 1.05), {after(write), after(op), zxid, {}}, name) == 0)
         canvas.userText(lineOf(room, 0.08, 1.05), zxid, name);
-    canvas.text(lineOf(room, 1.1, 1.05), {count, terse, brief, {}}, verdict);
+    const QRectF below = lineOf(room, 1.1, 1.05);
+    if (canvas.text(below, {count, terse, brief, {}}, verdict) == 0 && counter.isCommitted)
+        canvas.icon(below.center(), 1, isRefused ? "close" : "check", verdict.color);
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.
@@ -142,11 +145,14 @@ const AckCounter* counterOfSlots(const ViewInput& in, const ServerView& leader, 
     // The title of an old or a frozen leader says so, which matters more.
     if (leader.isReplaced || leader.life == ServerLife::Frozen) return nullptr;
     if (counters.empty() || in.isPlain() || isQuestionOpen(in) || quorumWordsOf(in.cluster, leader)) return nullptr;
+    // The slots stay with the write that the step is about, so that they are seen to fill.
+    const auto named = std::ranges::find(counters, Need::Subject,
+                                         [&in](const AckCounter& one) { return needOf(in, one.proposal.zxid); });
     const auto open = std::ranges::find(counters, false, &AckCounter::isCommitted);
-    const AckCounter& counter = counters.front().proposal.zxid == in.followed ? counters.front()
-                                : open == counters.end()                      ? counters.back()
-                                                                              : *open;
-    return counter.proposal.lists.size() == 2 ? nullptr : &counter;
+    auto counter = named == counters.end() ? open : named;
+    // Once all are committed, an older write's slots would say that the leader had gone back.
+    if (open == counters.end() && in.subject.followed != counters.front().proposal.zxid) counter = std::prev(open);
+    return counter->proposal.lists.size() == 2 ? nullptr : &*counter;
 }
 
 void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& leader, int hidden, const QRectF& line) {
@@ -155,26 +161,33 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     if (leader.isReplaced && in.cluster.leader && leader.life != ServerLife::Frozen)
         title = ViewText::tr("Old leader %1");
     const Type type{line.width() >= 14 ? TextSize::Large : TextSize::Body, FontRole::Strong};
-    const QString more = ViewText::tr("%n more writes", nullptr, hidden), plus = QStringLiteral("+%1").arg(hidden);
-    const Type small{TextSize::Small, FontRole::Body, Qt::AlignRight};
-    const double forHidden = hidden > 0 ? canvas.widthOf(plus, small) + 0.6 : 0;
+    // Beside the slots, a bare number would be taken for further ACKs.
+    const QString more = ViewText::tr("%n more writes", nullptr, hidden), gap = QStringLiteral("…");
+    const Type small{TextSize::Small, FontRole::Body};
+    const double forHidden = hidden > 0 ? canvas.widthOf(gap, small) + 0.6 : 0;
     double used = canvas.text(line.adjusted(0, 0, -forHidden, 0), {title.arg(id), id, {}}, type);
     if (used == 0) used = canvas.userText(line, id, type);
     // A question may ask for that very number.
     const std::optional<QuorumWords> terms =
         in.isPlain() || isQuestionOpen(in) ? std::nullopt : quorumWordsOf(in.cluster, leader);
     const QRectF rest = line.adjusted(used + 0.5, 0.1, 0, 0);
-    if (hidden > 0) canvas.text(rest, {more, plus, {}}, small);
-    else if (terms) canvas.text(rest, {terms->needs, {}}, small);
+    if (hidden > 0) canvas.text(rest, {more, ViewText::tr("+%n writes", nullptr, hidden), gap, {}}, small);
+    else if (terms) canvas.text(rest, {terms->needs, {}}, {TextSize::Small, FontRole::Body, Qt::AlignRight});
 }
 
-/// Columns get narrower before an open write is hidden.
-std::size_t columnsOfPanel(const ViewInput& in, const ServerView& leader, double width) {
+/// Columns get narrower before a write that is not finished is hidden.
+std::size_t columnsOfPanel(const Canvas& canvas, const ViewInput& in, const ServerView& leader, double width) {
     const auto fitting = [](double room, double each) { return static_cast<std::size_t>(std::max(0.0, room / each)); };
-    if (in.followed != Zxid()) return 1 + fitting(width - kWideColumn, kNarrowColumn);
+    const double narrow = std::max(2.35, canvas.widthOf(zxidWord(leader.lastLogged), kNameOfSlots) + 0.6);
+    if (in.subject.followed != Zxid()) return 1 + fitting(width - kWideColumn, std::max(2.9, narrow));
     const std::size_t usual = std::max<std::size_t>(1, fitting(width, width >= 17.5 || in.isPlain() ? 6.6 : 4.6));
     if (in.isPlain()) return usual;
-    return std::max(usual, std::min(leader.outstanding.size(), fitting(width, kNarrowColumn)));
+    const auto spreads = [&](const LogCell& entry) {
+        return entry.committed && entry.zxid.epoch() == leader.currentEpoch && needOf(in, entry.zxid) > Need::Finished;
+    };
+    const std::size_t needed =
+        leader.outstanding.size() + static_cast<std::size_t>(std::ranges::count_if(leader.log, spreads));
+    return std::max(usual, std::min(needed, fitting(width, narrow)));
 }
 
 }  // namespace
@@ -194,13 +207,13 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
     drawPanelWithArm(canvas, in, roster, *leader, panel, armLeft, skipped);
     if (!in.shows(Detail::Acks)) return drawLeaderTitle(canvas, in, *leader, 0, title);
     const double inside = panel.width() - 0.5;
-    const std::size_t columns = columnsOfPanel(in, *leader, inside);
+    const std::size_t columns = columnsOfPanel(canvas, in, *leader, inside);
     std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
     std::erase_if(counters, [&in](const AckCounter& one) { return shownWriteName(in, one.proposal.zxid).isEmpty(); });
     const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
     const AckCounter* ofSlots = counterOfSlots(in, *leader, counters);
-    const bool follows = !counters.empty() && counters.front().proposal.zxid == in.followed;
+    const bool follows = !counters.empty() && counters.front().proposal.zxid == in.subject.followed;
     // The slots stand above the followed column. Above any other, they would seem to count the wrong write.
     const QString name = ofSlots && !follows && counters.size() > 1 ? zxidWord(ofSlots->proposal.zxid) : QString();
     const QRectF forSlots = ofSlots ? roomOfSlots(canvas, *leader, name, title) : QRectF();
@@ -225,23 +238,29 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
         drawCounterHead(canvas, in, *leader, counter, head, hasSlots);
         for (const ServerRow& row : roster.servers) {
             const ServerId voter = row.server->id;
-            if (std::ranges::count(leader->counts, voter) == 0 || std::ranges::count(skipped, voter) > 0) continue;
+            // A voter that a reconfig has removed keeps the ACKs that it gave.
+            const bool counts =
+                std::ranges::count(leader->counts, voter) > 0 || std::ranges::count(counter.proposal.acks, voter) > 0;
+            if (!counts || std::ranges::count(skipped, voter) > 0) continue;
             drawAckLamp(canvas, in, *leader, counter, voter, {head.center().x(), row.lane.center().y()},
                         std::min(1.05, row.lane.height() * 0.44));
         }
     }
 }
 
-double drawAckLegend(Canvas& canvas, const QRectF& line) {
+void drawAckLegend(Canvas& canvas, const QRectF& line) {
+    const Type type = softType(canvas, TextSize::Small, Qt::AlignRight);
     QRectF rest = line;
-    for (const bool isLate : {false, true}) {
-        drawAckCheck(canvas, {rest.left() + 0.55, rest.center().y()}, 0.52, isLate);
-        rest.setLeft(rest.left() + 1.5);
-        rest.setLeft(rest.left() + 1 +
-                     canvas.text(rest, {isLate ? ViewText::tr("ACK after the commit") : QStringLiteral("ACK")},
-                                 softType(canvas)));
+    canvas.begin({});
+    for (const bool isLate : {true, false}) {
+        const QRectF room = rest.adjusted(1.5, 0, 0, 0);
+        const double used =
+            isLate ? canvas.text(room, {ViewText::tr("ACK after the commit"), ViewText::tr("late ACK"), {}}, type)
+                   : canvas.text(room, {QStringLiteral("ACK"), {}}, type);
+        if (used == 0) return;
+        drawAckCheck(canvas, {rest.right() - used - 0.95, rest.center().y()}, 0.52, isLate);
+        rest.setRight(rest.right() - used - 2.5);
     }
-    return rest.left();
 }
 
 }  // namespace zab

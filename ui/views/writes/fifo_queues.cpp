@@ -85,6 +85,10 @@ void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& room, c
     const bool followsOther = isRunning(learner) && learner.state != ServerState::Looking && learner.leader != leader;
     QString words = ViewText::tr("no connection");
     if (followsOther) words = ViewText::tr("follows %1").arg(serverWord(learner.leader, in.cluster.myIds));
+    // Votes have no lane here, so the row says how a server that has just started finds its leader.
+    const bool asks = learner.life == ServerLife::Up && learner.state == ServerState::Looking && learner.votes() &&
+                      learner.reachesQuorum && in.server(leader)->canCommit && in.shows(Detail::Ballots);
+    if (asks) words = ViewText::tr("asks who leads");
     if (isLeading(learner)) words = ViewText::tr("another leader");
     canvas.begin(keyOf("no queue", learner.id.value), {}, room);
     canvas.box(room, {{}, canvas.color(Ink::Line), {}}, Edge::Dashed, 0.4);
@@ -108,7 +112,7 @@ void drawQueueRemark(Canvas& canvas, const QueueRow& free, const std::pair<QStri
 }  // namespace
 
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
-                const std::vector<PingPulse>& pulses, const QRectF& area) {
+                const QRectF& area) {
     const LinkView* link = linkBetween(in.cluster, leader.id, learner.id);
     const QueueRow row = queueRowOf(area);
     if (!link) return drawNoConnection(canvas, in, row.pipe, learner, leader.id);
@@ -148,14 +152,7 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
         if (!hasPipe) free.pipe = lineOf(queue.rect, -1.1, 1.1);  // above the line and its messages
         canvas.begin(keyOf("queue labels", learner.id.value));
         canvas.givesWay();
-        const std::pair<QString, QString> remark = queueRemark(in, leader, learner, *link, out, returning);
-        drawQueueRemark(canvas, free, remark);
-        const auto pulse = std::ranges::find_if(
-            pulses, [&](const PingPulse& one) { return one.leader == leader.id && one.learner == learner.id; });
-        // A ping must not pass over the remark.
-        if (pulse != pulses.end() && remark.first.isEmpty())
-            drawPingPulse(canvas, *pulse,
-                          placeOfPing(*pulse, {queue.sender, queue.receiver}, {back.sender, back.receiver}));
+        drawQueueRemark(canvas, free, queueRemark(in, leader, learner, *link, out, returning));
     }
     if (area.height() >= 1.7) drawScissors(canvas, in, *link, {area.left() + kQueueOutlet / 2, y});
 }

@@ -79,7 +79,13 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
                    const QRectF& line) {
     const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
     canvas.begin(keyOf("hidden entries", server.id.value));
-    if (std::ranges::none_of(server.log, isShown)) {
+    // The columns may be those of another history, and a log must not seem to lack what lies between them.
+    const auto liesBetween = [&](const LogCell& entry) {
+        return !entry.voided && !isShown(entry) && entry.zxid > window.zxids.front() &&
+               entry.zxid < window.zxids.back();
+    };
+    if (std::ranges::none_of(server.log, isShown) ||
+        (in.shows(Detail::Zxids) && std::ranges::any_of(server.log, liesBetween))) {
         if (!in.shows(Detail::Zxids)) {
             if (std::ranges::any_of(server.log, hasPathToShow))
                 canvas.text(line, {QStringLiteral("…")}, softType(canvas));
@@ -105,9 +111,13 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
         canvas.text({line.topLeft(), cells.bottomLeft()}, {QStringLiteral("…"), {}}, softType(canvas));
     const auto later =
         std::ranges::count_if(server.log, [&](const LogCell& e) { return e.zxid > window.zxids.back(); });
-    if (later > 0)
+    if (later > 0) {
+        // The count belongs to the last column, and fades with it when the columns move on.
+        canvas.begin(keyOf("later entries", server.id.value, window.zxids.back().value));
+        canvas.belongsTo(keys::entry(server.id, window.zxids.back()));
         canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()), 0, 0.65, 0),
                     {QStringLiteral("+%1").arg(later), QStringLiteral("…"), {}}, softType(canvas));
+    }
     drawEntriesInSnapshot(canvas, in, server, window, cells);
     drawCommitLine(canvas, in, server.id, window, line);
     for (const LogCell& entry : server.log) {
@@ -147,7 +157,7 @@ LogWindow windowOfPaths(const Canvas& canvas, const ViewInput& in, double width)
 
 LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, double width) {
     constexpr std::size_t kMostColumns = 12;
-    LogWindow window{{}, width >= 16 ? 3.5 : 2.8};
+    LogWindow window{{}, width >= 16 && !canvas.isProjected() ? 3.5 : 2.8};
     const auto candidates = std::clamp<std::size_t>(static_cast<std::size_t>(width / window.pitch), 6, kMostColumns);
     if (!in.shows(Detail::Zxids)) return windowOfPaths(canvas, in, width);
     for (const Zxid zxid : logColumns(in, leader, candidates))
@@ -159,15 +169,31 @@ LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerVie
     return window;
 }
 
+/// Names the commit line above the logs, unless the followed write has that room.
+void drawNameOfCommitLine(Canvas& canvas, const ViewInput& in, const Roster& roster, const LogWindow& window) {
+    const auto newest = std::ranges::find(window.zxids, in.cluster.committed);
+    if (newest == window.zxids.end() || !canvas.hasKey(keyOf("commit line", roster.servers.front().server->id.value)))
+        return;
+    const QString name = ViewText::tr("committed");
+    const double x = roster.lanes.left() + window.leftOf(std::next(newest)) - 0.15;
+    const double width = canvas.widthOf(name, softType(canvas)) + 0.35;
+    const QRectF label(x - width, roster.columnHeads.bottom() - 1.3, width, 1.2);
+    if (label.left() < roster.lanes.left() || !canvas.isBlank(label.adjusted(-0.4, 0, 0, -0.2))) return;
+    canvas.begin(keyOf("name of commit line"), {}, label);
+    canvas.backdrop();
+    canvas.text(label, {name}, softType(canvas));
+    canvas.line({{x, label.top() + 0.15}, {x, label.bottom()}}, canvas.color(Ink::Commit));
+}
+
 /// The band behind the followed write ties its entries to the name that its messages carry.
 void drawFollowedColumn(Canvas& canvas, const ViewInput& in, const Roster& roster, const LogWindow& window) {
-    const auto followed = std::ranges::find(window.zxids, in.followed);
+    const auto followed = std::ranges::find(window.zxids, in.subject.followed);
     if (followed == window.zxids.end()) return;
     const double left = roster.lanes.left() + window.leftOf(followed) - 0.15;
     const bool isBesideHeading = left - roster.lanes.left() > canvas.widthOf(ViewText::tr("Log"), softType(canvas));
     const QRectF column(QPointF(left, roster.lanes.top() - (isBesideHeading ? 1.4 : 0)),
                         QPointF(left + window.pitch, roster.lanes.bottom()));
-    canvas.begin(keys::followed(in.followed), {}, column);
+    canvas.begin(keys::followed(in.subject.followed), {}, column);
     canvas.backdrop();
     canvas.box(column, {canvas.color(Ink::Highlight), {}, canvas.color(Ink::Text)}, Edge::Thin, 0.4);
     if (!isBesideHeading) return;
@@ -206,6 +232,7 @@ void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster
         }
         drawWritesLog(canvas, in, *row.server, window, lineOf(room, (room.height() - height) / 2, height));
     }
+    drawNameOfCommitLine(canvas, in, roster, window);
 }
 
 }  // namespace zab

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_facts.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/room.h"
 
 #include <set>
 
@@ -20,27 +22,21 @@ const ServerView* secondLeaderOf(const ViewInput& in, const ServerView* main) {
 }
 
 std::vector<Zxid> logColumns(const ViewInput& in, const ServerView* leader, std::size_t most) {
-    const ClusterView& cluster = in.cluster;
+    // What only an old leader's side has would stand between the followed write and the ones before it.
+    const bool follows = leader && entryAt(leader->log, in.subject.followed);
     std::set<Zxid> all;
-    Zxid committed;
-    for (const ServerView& server : cluster.servers) {
-        if (&server == leader || !leader || !isLeading(*leader)) committed = std::max(committed, server.lastCommitted);
+    for (const ServerView& server : in.cluster.servers)
         for (const LogCell& entry : server.log)
-            if (!entry.voided) all.insert(entry.zxid);
-    }
-    if (committed == Zxid()) committed = cluster.committed;  // A server that is down knows of no commit.
-    // A new leader's mark of its epoch is beyond the entries that only a minority has.
-    if (leader && isLeading(*leader) && !leader->log.empty()) committed = std::min(committed, leader->log.back().zxid);
-    const auto count = std::min(static_cast<std::ptrdiff_t>(most), std::ssize(all));
-    // The followed write keeps its place while later ones come.
-    if (const auto followed = all.find(in.followed); followed != all.end()) {
-        const auto first = followed != all.begin() && count > 1 ? std::prev(followed) : followed;
+            if (!entry.voided && (!follows || &server == leader)) all.insert(entry.zxid);
+    // The followed write keeps its place while later ones come. The followers are about two writes behind it.
+    if (const auto followed = all.find(in.subject.followed); followed != all.end() && most > 0) {
+        const auto count = static_cast<std::ptrdiff_t>(most);
+        const auto first = std::ranges::prev(followed, std::min<std::ptrdiff_t>(2, count - 1), all.begin());
         return {first, std::ranges::next(first, count, all.end())};
     }
-    // The last committed entry comes first, unless it would take the only column from the write in progress.
-    const std::ptrdiff_t anchor = std::distance(all.begin(), all.upper_bound(committed)) - (count > 1 ? 1 : 0);
-    const auto first = std::next(all.begin(), std::clamp<std::ptrdiff_t>(anchor, 0, std::ssize(all) - count));
-    return {first, std::next(first, count)};
+    const std::vector<Zxid> writes(all.begin(), all.end());
+    const std::span<const Zxid> shown = neediestWrites(in, writes, most);
+    return {shown.begin(), shown.end()};
 }
 
 }  // namespace zab

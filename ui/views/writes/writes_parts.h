@@ -3,7 +3,6 @@
 #pragma once
 
 #include "ui/views/kit/parts.h"
-#include "ui/views/kit/ping_pulse.h"
 #include "ui/views/roster/roster.h"
 
 namespace zab {
@@ -14,12 +13,12 @@ void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster
 
 /// The learner is at the left end of `area`, and the leader at the right end.
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
-                const std::vector<PingPulse>& pulses, const QRectF& area);
+                const QRectF& area);
 
 /// An arm in the leader's own row reaches from the panel to `armLeft`. Servers in `skipped` get no lamps.
 void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView* leader,
                      const QRectF& panel, double armLeft, const std::vector<ServerId>& skipped);
-/// Explains the two kinds of checks from the left end of `line`. Returns the x after it.
-double drawAckLegend(Canvas& canvas, const QRectF& line);
+/// Explains the two kinds of checks at the right end of `line`, or only the gray dot if room is short.
+void drawAckLegend(Canvas& canvas, const QRectF& line);
 
 }  // namespace zab

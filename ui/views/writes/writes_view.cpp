@@ -23,6 +23,7 @@ WritesLayout writesLayoutOf(const ViewInput& in, const Roster& roster, bool hasL
     WritesLayout layout{width >= 54 ? 16.4 + spare * 0.5 : std::max(5.6, width * 0.2)};
     double panel = width >= 54 ? 21 + spare * 0.25 : std::max(9.8, width * 0.27);
     // Beside the tree of the All view, there must be room for three proposals and for two cells of a queue.
+    if (!roster.isShared() && width >= 44) layout.logWidth = std::max(layout.logWidth, 16.4);
     if (roster.isShared() && width >= 44 && width < 60) layout.logWidth = width >= 48 ? 12.9 : 9.4, panel = 14.4;
     // Under traffic, a queue has one large cell at a time, so three entries of each log get room first.
     if (in.cluster.traffic.isOn && width >= 32 && width < 54) layout.logWidth = std::max(layout.logWidth, 12.6);
@@ -81,12 +82,11 @@ void drawWritesLanes(Canvas& canvas, const ViewInput& in, const Roster& roster) 
         (isWithSecond(server) ? ofSecond : ofFirst).push_back(server.id);
     if (second) drawLeaderPanel(canvas, in, roster, second, layout.secondPanel, armLeft, ofFirst);
     drawLeaderPanel(canvas, in, roster, leader, layout.panel, armLeft, ofSecond);
-    const std::vector<PingPulse> pulses = pingPulsesOf(in);
     for (const ServerRow& row : roster.servers) {
         const ServerView* own = isWithSecond(*row.server) ? second : leader;
         if (!own || own == row.server) continue;
         const double right = (own == second ? layout.secondPanel : layout.panel).left();
-        drawQueues(canvas, in, *own, *row.server, pulses, {left, row.lane.top(), right - left, row.lane.height()});
+        drawQueues(canvas, in, *own, *row.server, {left, row.lane.top(), right - left, row.lane.height()});
     }
     if (layout.logWidth > 0) drawRecentEntries(canvas, in, roster, leader, layout.logWidth);
 }
@@ -101,12 +101,11 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     drawWritesLanes(canvas, in, roster);
     drawRequestLines(canvas, in, roster, roster.below.right());
     const auto hasNoLog = [](const ServerView& server) { return server.log.empty(); };
+    // On a phone, the traffic plays here, and the names in its captions need the legend's line.
+    if (in.cluster.traffic.isOn && roster.isNarrow()) return;
     if (in.isPlain() || std::ranges::all_of(in.cluster.servers, hasNoLog)) return;
-    QRectF footer = roster.footer;
-    canvas.begin({});
-    if (footer.width() >= 50 && !runsStandalone(in.cluster))
-        footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 50, 0, 0, 0)) + 1);
-    drawLogLegend(canvas, in, footer);
+    const double ofLogs = drawLogLegend(canvas, in, roster.footer);
+    if (!runsStandalone(in.cluster)) drawAckLegend(canvas, roster.footer.adjusted(0, 0, -ofLogs - 2, 0));
 }
 
 }  // namespace zab

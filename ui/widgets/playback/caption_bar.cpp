@@ -88,6 +88,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
       m_caption(new CaptionLabel),
       m_captionRow(new QHBoxLayout),
       m_clock(new QLabel),
+      m_clockName(new QLabel),
       m_row(new QWidget),
       m_buttons(new QWidget),
       m_position(new QWidget) {
@@ -111,6 +112,8 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     m_clock->setObjectName(QStringLiteral("clock"));
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     position->addWidget(m_clock);
+    m_clockName->setObjectName(QStringLiteral("soft"));
+    position->addWidget(m_clockName);
     position->addWidget(&shell.frame.presentingControls());
     captionRow(m_row)->addWidget(m_buttons);
     m_row->layout()->addWidget(m_position);
@@ -121,7 +124,6 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     column->addWidget(m_heading);
     m_heading->hide();
     column->addLayout(m_captionRow);
-    m_captionRow->setSpacing(12);
     m_captionRow->addWidget(m_caption, 1);
     column->addWidget(m_row);
     foldWhenCrowded(shell.frame.presentingControls(), *m_row, *column);
@@ -133,8 +135,6 @@ void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_opt
 void CaptionBar::setTopics(QWidget* topics) { m_captionRow->addWidget(topics); }
 
 void CaptionBar::addButton(QWidget* button) { m_position->layout()->addWidget(button); }
-
-int CaptionBar::captionHeight() const { return m_caption->maximumHeight(); }
 
 QString CaptionBar::currentCaption() const {
     if (QString own = detourCaption(m_shell); !own.isEmpty()) return own;
@@ -268,7 +268,8 @@ void CaptionBar::sizeCaption(bool hasOptions) {
         height = std::max(height, std::min(needed, m_shell.mode.state().size.height() / 2));
     }
     if (m_isSideways) height = m_shell.mode.state().size.height();
-    if (height != captionHeight()) m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
+    if (height != m_caption->maximumHeight())
+        m_captionRow->invalidate();  // Qt tells only the outer layout of a new height.
     m_caption->setMinimumHeight(m_isSideways ? 0 : height);
     m_caption->setMaximumHeight(height);
 }
@@ -303,6 +304,10 @@ void CaptionBar::showWords(const Words& words, bool isResized) {
     const Words before = std::exchange(m_shown, words);
     m_clock->setVisible(!m_shell.showsReal() && !m_speed->isHidden());
     m_clock->setText(words.clock);
+    // The plots and the other panels have another clock, which starts with the run.
+    const WindowLayout& layout = m_shell.mode.layout();
+    m_clockName->setVisible(!m_clock->isHidden() && !layout.bottomDrawer.empty() && !layout.isSmall);
+    m_clockName->setText(tr("since the last action"));
     if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
         m_clock->setToolTip(tip);
     setStyleProperty(*m_caption, "verdict", QString::fromLatin1(words.tone));
@@ -330,6 +335,9 @@ void CaptionBar::arrange() {
     auto* column = static_cast<QBoxLayout*>(layout());
     column->setContentsMargins(m_presents ? QMargins(12, 1, 12, 4) : QMargins(16, 6, 16, 8));
     if (wanted.isSmall) column->setContentsMargins(8, 2, 6, 2);
+    // In a narrow column, a button beside the caption would take half of its width, and limit its height.
+    m_captionRow->setDirection(m_isSideways ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_captionRow->setSpacing(m_isSideways ? 2 : 12);
     for (QWidget* row : {m_row, m_buttons}) row->layout()->setSpacing(wanted.isSmall ? 4 : 8);
     setTextPixels(*m_row, m_controlPixels);
     m_row->setFixedHeight(m_controlPixels * (m_presents || wanted.isSmall ? 12 : 16) / 5);

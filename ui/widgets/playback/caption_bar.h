@@ -42,7 +42,6 @@ public:
     void setTopics(QWidget* topics);
     /// Puts a button beside the slider.
     void addButton(QWidget* button);
-    int captionHeight() const;
     /// Replaces the caption with a prompt on how to finish a gesture. An empty prompt restores the caption.
     void setPrompt(const QString& prompt);
     void setClaim(Claim claim);
@@ -82,7 +81,7 @@ private:
     Words m_coming;  ///< These are shown once the picture has reached their step.
     CaptionLabel *m_heading, *m_caption;
     QHBoxLayout* m_captionRow;
-    QLabel* m_clock;
+    QLabel *m_clock, *m_clockName;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
     FrameButton *m_play, *m_speed;

@@ -190,7 +190,8 @@ ViewKind Stretches::followView() {
     const Trace& trace = m_shell.bench.feed.trace();
     if (progress.keptView && !m_shell.mode.state().showsEverything()) return *progress.keptView;
     if (!m_opened || progress.choosesView || cluster.traffic.isOn || cluster.cap.eureka) return progress.view;
-    if (progress.shownResult && progress.shownResult->view()) return progress.view;
+    if ((progress.shownResult && progress.shownResult->view()) || progress.view == ViewKind::History)
+        return progress.view;
     EventId last = trace.size() - 1;
     if (progress.branch.id != m_opened->branch) {
         // An action there starts a branch. It may be a click in the view, which must not move under the pointer.

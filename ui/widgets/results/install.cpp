@@ -3,14 +3,14 @@
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/results/result_chooser.h"
-#include "ui/widgets/results/topic_buttons.h"
+#include "ui/widgets/results/topic_menu.h"
 #include "ui/widgets/shell/features.h"
 
 namespace zab {
 
 void installResults(Shell& shell) {
     auto& bar = shell.part<CaptionBar>();
-    bar.setTopics(new TopicButtons(shell, *new ResultChooser(shell), bar));
+    bar.setTopics(new TopicMenu(shell, *new ResultChooser(shell)));
     QAction& ask = shell.actions.action("lecture.ask");
     auto* button = new FrameButton(ask);
     bar.addButton(button);

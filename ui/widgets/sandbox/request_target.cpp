@@ -3,6 +3,7 @@
 
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/views/followed_path.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/event_text.h"

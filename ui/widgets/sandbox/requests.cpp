@@ -62,8 +62,11 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
         m_plays = true;
         m_shell.bench.client.post(Play{});
     };
-    // The switch appears while it is on, or nothing would say why the requests wait.
-    const auto isOn = [this] { return areHeld(); };
+    // The switch appears while it is on, or nothing would say why the requests wait. Calls overlap only with its help.
+    const auto isOn = [this] {
+        const WindowLayout& layout = m_shell.mode.layout();
+        return areHeld() || (layout.view == viewName(ViewKind::History) && !layout.isSmall);
+    };
     const ActionSpec hold{
         .id = "client.plays",
         .label = QT_TRANSLATE_NOOP("Shell", "Hold requests"),

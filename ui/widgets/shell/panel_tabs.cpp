@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/panel_tabs.h"
 
+#include "engine/core/base/find.h"
+
 #include <QCoreApplication>
 #include <QScopedValueRollback>
 
@@ -24,14 +26,16 @@ void PanelTabs::refresh(const std::string& current) {
     const QScopedValueRollback refreshing(m_isRefreshing, true);
     m_listed.clear();
     for (const PanelSpec& panel : m_panels)
-        if (panel.area == m_area && (!panel.isAvailable || panel.isAvailable())) m_listed.push_back(&panel);
+        if (panel.area == m_area && panel.formOf.empty() && (!panel.isAvailable || panel.isAvailable()))
+            m_listed.push_back(&panel);
     std::ranges::stable_sort(m_listed, {}, &PanelSpec::rank);
+    const PanelSpec* shown = findBy(m_panels, current, &PanelSpec::id);
     while (count() > std::ssize(m_listed)) removeTab(count() - 1);
     for (int i = 0; i < std::ssize(m_listed); ++i) {
         const PanelSpec& panel = *m_listed[static_cast<std::size_t>(i)];
         if (i == count()) addTab(panel.title());
         else if (tabText(i) != panel.title()) setTabText(i, panel.title());
-        if (panel.id == current) setCurrentIndex(i);
+        if (panel.id == current || (shown && shown->formOf == panel.id)) setCurrentIndex(i);
     }
     // The context is spelled out, because Qt 6.8's lupdate misplaces this class after the enum in its header.
     const QString name = m_area == PanelSpec::Area::View ? QCoreApplication::translate("zab::PanelTabs", "Views")

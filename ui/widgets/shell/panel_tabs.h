@@ -23,6 +23,8 @@ struct PanelSpec {
     std::string keys = {};
     Predicate isAvailable = {};  ///< default: always
     QWidget* widget = nullptr;
+    std::string formOf = {};  ///< It is another form of the panel with this id, and shares its tab.
+    Text tip = {};
 };
 
 using Panels = std::deque<PanelSpec>;

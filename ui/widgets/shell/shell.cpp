@@ -43,6 +43,22 @@ UserMessage hintAtRest(const Notice& notice, const Shell& shell) {
     return hint;
 }
 
+/// The run comes to rest before its picture does, and until then the class still sees things change.
+void postWithPicture(Shell& shell, const UserMessage& hint) {
+    if (!shell.picture.isBehind()) return shell.messages.post(hint);
+    auto* waiting = new QObject(&shell);
+    const auto stopWaiting = [&shell, waiting] {
+        shell.disconnect(waiting);
+        waiting->deleteLater();
+    };
+    QObject::connect(&shell.bench.client, &LabClient::asked, waiting, stopWaiting);
+    QObject::connect(&shell, &Shell::refreshed, waiting, [&shell, hint, stopWaiting] {
+        if (shell.picture.isBehind()) return;
+        stopWaiting();
+        shell.messages.post(hint);
+    });
+}
+
 void addMenuButtons(Shell& shell) {
     const auto isSmall = [&shell] { return shell.mode.layout().isSmall; };
     const Text panels = QT_TRANSLATE_NOOP("Shell", "Panels");
@@ -178,7 +194,7 @@ void Shell::onNotice(const Notice& notice) {
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
         const bool isEnd = notice.text == Phrase(say::lessonIsOver);
         if (isEnd && messages.find("lesson")) return;  // that message says so already
-        if (notice.text == Phrase(say::onlyPings)) return messages.post(hintAtRest(notice, *this));
+        if (notice.text == Phrase(say::onlyPings)) return postWithPicture(*this, hintAtRest(notice, *this));
         const bool isQuiet = isEnd || notice.text == Phrase(say::nothingIsPending);
         messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
                        isQuiet ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest});
@@ -210,10 +226,14 @@ void Shell::addPanel(PanelSpec spec) {
     if (actions.isAddingForSimulator())
         spec.isAvailable = [this, own = spec.isAvailable] { return progress().can.takesCommands && (!own || own()); };
     const bool isView = spec.area == PanelSpec::Area::View;
-    ActionSpec action{.id = "show." + spec.id, .label = spec.title, .keys = spec.keys, .isEnabled = spec.isAvailable};
+    ActionSpec action{.id = "show." + spec.id,
+                      .label = spec.title,
+                      .tip = spec.tip,
+                      .keys = spec.keys,
+                      .isEnabled = spec.isAvailable};
     action.isChecked = [this, id = spec.id] { return isShown(id); };
     if (spec.area == PanelSpec::Area::Side) action.isSearchable = false;  // its feature has an action with a button
-    else action.menu = {isView ? "view" : "view.panels", spec.rank};
+    else if (spec.formOf.empty()) action.menu = {isView ? "view" : "view.panels", spec.rank};
     actions.add(std::move(action), [this, isView, id = spec.id, widget = spec.widget] {
         if (!isView && isShown(id) && (mode.state().isPresenting() || widget->isAncestorOf(window.focusWidget())))
             return hide(id);

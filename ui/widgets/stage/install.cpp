@@ -37,8 +37,19 @@ void keepRunAhead(Shell& shell, StageView& stage) {
         const EventId newest = trace.size() - 1;
         const bool isOnTheWay = newest < 0 || (ahead->trace.has(newest) && ahead->trace.at(newest) == trace.at(newest));
         const bool isUndone = shell.progress().branch.end < ahead->cluster->now;
-        if (!isOnTheWay || isUndone || shell.progress().branch.id != *branch) forget();
+        // What lies ahead would give the answer away to a class that has yet to see the question played.
+        const AskedQuestion& question = shell.progress().question;
+        const bool spoils = question.first != ahead->cluster->question.first || hasOpenQuestion(shell.progress()) ||
+                            (question.isOpen && trace.size() <= question.first);
+        if (spoils || !isOnTheWay || isUndone || shell.progress().branch.id != *branch) forget();
     });
+}
+
+/// The run is at the reply of the bar that was clicked, so that reply is its client's last one.
+void explainReply(Shell& shell, ClientId client) {
+    shell.bench.lens.select(Selection::ofClient(client));
+    shell.part<TwinStages>().stage().set(&StageOptions::selected, HitTarget{.kind = HitKind::Answer, .client = client});
+    shell.show("details");
 }
 
 void addSidesOfComparison(Shell& shell) {
@@ -76,6 +87,7 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell](const HitTarget& target) {
         if (target.kind == HitKind::ViewLink) shell.show(target.path);
         if (target.kind == HitKind::Moment) shell.bench.client.seekToEvent(target.event);
+        if (target.kind == HitKind::Moment && target.client) explainReply(shell, target.client);
         if (target.kind != HitKind::Chart && target.kind != HitKind::Outage) return;
         shell.bench.client.pause();
         shell.bench.client.ask(SeekToTime{usec(static_cast<std::int64_t>(target.sequence))});

@@ -8,6 +8,7 @@
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/glossary/glossary.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QSettings>
 
@@ -68,8 +69,13 @@ void followLessonDetails(Shell& shell, TwinStages& stages) {
         if (stages.stage().options().isQuiet != wasQuiet)
             stages.controller().retranslate();  // The badge depends on it.
     });
-    QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &stages,
-                     [&shell, &stages] { stages.stage().set(&StageOptions::highlights, shell.progress().highlights); });
+    QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &stages, [&shell, &stages] {
+        const Progress& progress = shell.progress();
+        stages.stage().set(&StageOptions::highlights, progress.highlights);
+        // During Play, a result stays for several steps, and the picture goes on with those.
+        stages.stage().set(&StageOptions::result,
+                           progress.playing ? QString() : resultInsteadOfStep(progress, progress.myIds));
+    });
     QObject::connect(&stages.stage(), &StageView::targetClicked, &shell, [&shell](const HitTarget& target) {
         const bool isInDrawer = target.path == "round" && !shell.showsReal();
         showMeaning(shell.messages, target.kind == HitKind::Term && !isInDrawer ? termNamed(target.path) : nullptr);

@@ -18,14 +18,21 @@ bool isOffered(ViewKind kind, const Shell& shell) {
 }  // namespace
 
 ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_shell(shell), m_stages(stages) {
-    for (const ViewKind kind : viewsInOrder())
-        shell.addPanel({.id = std::string(viewName(kind)),
+    for (const ViewKind kind : viewsInOrder()) {
+        PanelSpec panel{.id = std::string(viewName(kind)),
                         .title = [kind] { return viewTitle(kind); },
                         .area = PanelSpec::Area::View,
                         .rank = 1,
                         .keys = viewKeys(kind),
                         .isAvailable = [&shell, kind] { return isOffered(kind, shell); },
-                        .widget = &stages});
+                        .widget = &stages};
+        if (kind == ViewKind::History) {
+            panel.formOf = viewName(ViewKind::Sequence);
+            panel.tip =
+                QT_TRANSLATE_NOOP("Shell", "Draws the history of the calls, and says whether it is linearizable");
+        }
+        shell.addPanel(std::move(panel));
+    }
     const auto isAuto = [&shell] { return shell.mode.state().chosenView.empty(); };
     const auto hasButton = [&shell] { return shell.progress().can.hasScript && shell.mode.layout().hasViewTabs; };
     shell.actions.add(
@@ -90,6 +97,9 @@ void ViewChooser::showViews() {
     constexpr std::array kCompanions{ViewKind::Overview, ViewKind::Writes, ViewKind::Tree, ViewKind::Logs};
     const std::optional<ViewKind> first = viewNamed(m_shell.mode.layout().view);
     if (!first) return;
+    if (*first != ViewKind::Sequence)
+        for (StageView* stage : m_stages.findChildren<StageView*>())
+            stage->set(&StageOptions::isUnfolded, *first == ViewKind::History);
     std::vector<ViewKind> kinds = m_stages.stage().kinds();
     const std::size_t panes = hasRoomFor(m_panes) ? m_panes : 1;
     kinds.resize(std::min(kinds.size(), panes));

@@ -66,10 +66,6 @@ QString AnswerWords::of(const StoryLine& line, const Trace& trace) {
                              : filled(tr("%1 (%2 more like this)"), {sentence, QString::number(line.repeats)});
 }
 
-bool hasOpenQuestion(const Progress& progress) {
-    return progress.asks || (progress.asking && progress.asking->stage != Asking::Stage::Revealed);
-}
-
 int lessonBehind(const Answer& answer) {
     using enum ClauseId;
     for (const Fact& fact : answer.facts) {

@@ -37,8 +37,6 @@ struct AnswerWords {
 
 /// Such a clause has no words of its own. It tells the event of its Fact.
 bool quotesItsEvent(ClauseId id);
-/// A lesson or a quiz has asked something, and any explanation could give the answer away.
-bool hasOpenQuestion(const Progress& progress);
 /// The number of the lesson that teaches what the answer is about; 0 if there is none.
 int lessonBehind(const Answer& answer);
 

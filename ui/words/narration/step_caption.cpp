@@ -108,6 +108,19 @@ QStringList stepsOfQuestion(const QString& question) {
     return question.mid(withoutSteps(question).size()).split(u'\n', Qt::SkipEmptyParts);
 }
 
+QString wordsOfMoment(const Trace& trace, const ClusterView& view) {
+    const Event* text = trace.newest({{EventKind::Say, EventKind::Ask}});
+    if (text && text->id > std::max(view.subject.event, view.subject.verdict))
+        return withoutSteps(QString::fromStdString(trace.text(text->text)));
+    return subjectCaption(trace, view, view.subject);
+}
+
+QString resultInsteadOfStep(const Progress& progress, const MyIds& ids) {
+    if (progress.shownResult)
+        if (QString chosen = chosenAnswer(*progress.shownResult, ids); !chosen.isEmpty()) return chosen;
+    return progress.result.empty() ? QString() : verdictText({.clauses = progress.result}, ids);
+}
+
 const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind) {
     if (trace.observedSince()) {
         const Event* step = view.playing ? nullptr : real::lastStepOf(trace, stepSizeOf(kind));
@@ -133,9 +146,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
         return captionOfText(*n.text, narrator);
-    if (progress.shownResult)
-        if (QString chosen = chosenAnswer(*progress.shownResult, trace.myIds()); !chosen.isEmpty()) return chosen;
-    if (!progress.result.empty()) return verdictText({.clauses = progress.result}, trace.myIds());
+    if (QString result = resultInsteadOfStep(progress, trace.myIds()); !result.isEmpty()) return result;
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());
     if (n.question) said = n.question;

@@ -32,6 +32,12 @@ QString withoutSteps(const QString& question);
 /// What is said of that run in large type: a text of the lesson, or else the last step or its verdict.
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress);
 
+/// Returns what a caption says of this moment: the lesson's text, or else the last step or its verdict. The views read
+/// only the names in it, so the lesson's text is not translated.
+QString wordsOfMoment(const Trace& trace, const ClusterView& view);
+/// Returns the result that the caption tells instead of the last step, or an empty text if there is none.
+QString resultInsteadOfStep(const Progress& progress, const MyIds& ids);
+
 /// The event that the caption names and the view emphasizes; nullptr if there is none to emphasize.
 const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind);
 

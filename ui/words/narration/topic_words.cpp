@@ -2,6 +2,7 @@
 #include "ui/words/narration/topic_words.h"
 
 #include "engine/runs/document/result_choices.h"
+#include "ui/words/narration/history_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -112,8 +113,6 @@ QString topicTitle(ResultTopic topic) {
     return {};
 }
 
-QString topicButtonText(ResultTopic topic) { return TopicText::tr("About %1").arg(topicTitle(topic).toLower()); }
-
 QString topicAnswer(const std::vector<ChangeLine>& lines, const MyIds& ids) {
     constexpr qsizetype kLeastSentences = 2;
     QStringList sentences = sentencesOfLines(lines, ids);
@@ -124,6 +123,7 @@ QString topicAnswer(const std::vector<ChangeLine>& lines, const MyIds& ids) {
 
 QString chosenAnswer(const ShownResult& result, const MyIds& ids) {
     if (result.choice.hasOwnAnswer()) return QString::fromStdString(shownOwnText(result.choice.answer)).simplified();
+    if (result.calls && result.chosen.empty()) return historyAnswer(*result.calls, kBytesOfCaption);
     return topicAnswer(result.chosen, ids);
 }
 
@@ -131,6 +131,8 @@ QStringList otherAnswers(const ShownResult& result, const QString& caption, cons
     QStringList paragraphs;
     const auto isTold = [&caption](const QString& sentence) { return caption.contains(sentence); };
     for (const ResultTopic topic : result.topics()) {
+        // The figure has the requests and the notifications in their order, and these lines go by rank.
+        if (result.calls && (topic == ResultTopic::Requests || topic == ResultTopic::Watches)) continue;
         std::vector<ChangeLine> lines = result.linesOf(topic);
         std::erase_if(lines, [&](const ChangeLine& line) { return isTold(clauseText(line.clause, ids)); });
         QStringList sentences = sentencesOfLines(lines, ids);

@@ -12,13 +12,12 @@ namespace zab {
 inline constexpr qsizetype kBytesOfCaption = 200;
 
 QString topicTitle(ResultTopic topic);
-/// The label of the button that makes the caption tell this topic.
-QString topicButtonText(ResultTopic topic);
 
 /// Returns as many sentences about these lines as fit in a caption. Lines with equal fates share one.
 QString topicAnswer(const std::vector<ChangeLine>& lines, const MyIds& ids);
 
-/// Returns the lecturer's own answer, or that of the chosen topic or line. It is empty if there is neither.
+/// Returns the lecturer's own answer, or that of the chosen topic or line, or the calls of a question about their
+/// order. It is empty if there is none of these.
 QString chosenAnswer(const ShownResult& result, const MyIds& ids);
 
 /// Returns a paragraph for each topic with the sentences that `caption` lacks, such as "Locks: C1 still holds /l."

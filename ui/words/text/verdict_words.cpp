@@ -185,11 +185,13 @@ QString badgeText(const Badge& badge, const MyIds& ids) {
     return VerdictText::tr("%1 Rule disabled: %2").arg(text, QString::fromStdString(badge.ruleOff));
 }
 
-QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids) {
-    // Rounded up, so that it never shows 0 while there is time left.
+QString secondsLeftText(const Countdown& countdown, SimTime now) {
     const std::int64_t tenths = (std::max(countdown.deadline - now, SimTime()).us + 99'999) / 100'000;
-    const QString left =
-        tenths < 10 ? QString::number(static_cast<double>(tenths) / 10) : QString::number((tenths + 9) / 10);
+    return tenths < 50 ? QString::number(static_cast<double>(tenths) / 10) : QString::number((tenths + 9) / 10);
+}
+
+QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids) {
+    const QString left = secondsLeftText(countdown, now);
     const QString peer = QString::fromStdString(ids.name(countdown.peer));
     switch (countdown.kind) {
         case Countdown::Kind::GivesUpOnLeader:

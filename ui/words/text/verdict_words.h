@@ -30,6 +30,8 @@ QString namesText(QStringList names);
 QString sentenceWith(QString sentence, QStringList names);
 /// A label for the owner's card: "gives up on S5 in 6 s".
 QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids);
+/// The number is rounded up, so that it is never 0 while there is time left. The last five seconds have tenths.
+QString secondsLeftText(const Countdown& countdown, SimTime now);
 /// What has gone wrong, without the name of the property.
 QString violationText(Property property);
 

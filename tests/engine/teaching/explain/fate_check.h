@@ -234,8 +234,11 @@ private:
         const Event& acquired = must(find(K::RecipeAcquired, actor(1), at(text(2))));
         std::set<ActorId> woken;
         for (EventId id = must(find(K::RecipeReleased, {}, at(text(2)), acquired.id)).id; id < acquired.id; ++id)
-            if (const Event& e = m_trace.at(id); e.kind == K::WatchFired && m_trace.text(e.text).starts_with(text(2)))
-                woken.insert(e.peer);
+            if (const Event& e = m_trace.at(id); e.kind == K::WatchFired && m_trace.text(e.text).starts_with(text(2))) {
+                const Event* asked = find(K::RecipeAsked, e.peer, at(text(2)), e.id);
+                const Event* left = find(K::RecipeEnded, e.peer, at(text(2)), e.id);
+                if (asked && (!left || left->id < asked->id)) woken.insert(e.peer);
+            }
         return static_cast<int>(woken.size());
     }
 

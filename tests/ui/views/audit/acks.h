@@ -43,7 +43,8 @@ inline void auditProposal(const Picture& p, const Item& head) {
         lamp.holds<"only a counted ACK is a check">(!lamp.hasIcon("check"), late != nullptr);
     }
     for (const ServerView& s : p.cluster.servers)
-        if (has(leader.counts, s.id) && p.card(s.id)) due << spell(s.id);
+        if ((has(leader.counts, s.id) || (!open && wasCounted(p, leader.id, zxid, s.id))) && p.card(s.id))
+            due << spell(s.id);
     if (p.all("leader panel").size() < 2)
         head.equal<"only voters have a lamp">(voters, due, leader.counts.size() < p.cluster.servers.size());
     if (!open) return;
@@ -72,22 +73,22 @@ inline void auditLeadersCount(const Picture& p) {
     }
 }
 
-/// The slots count the followed write, or else the oldest open one, or else the last commit.
+/// The slots count the write that they name, or else the oldest one in the panel, which is followed or the only one.
 inline void auditQuorumSlots(const Picture& p, const ServerView& leader, const std::map<double, Zxid>& columns) {
     const Item& row = p.one("quorum slots", leader.id.value);
     if (!row) return;
     const auto checks = std::ranges::count(row.shapes, ShapeKind::Icon, &Shape::kind);
-    const ProposalView* open = leader.outstanding.empty() ? nullptr : &leader.outstanding.front();
-    if (p.cluster.traffic.isOn) open = findBy(leader.outstanding, columns.rbegin()->second, &ProposalView::zxid);
     row.equal<"there is a slot for each ACK of the quorum">(std::ssize(row.shapes) - checks - row.labels.size(),
                                                             leader.needed);
-    if (open) row.reads<"the slots name the write that they count">(R"((\d+\.\d+))", open->zxid);
-    const auto isOpen = [&leader](const auto& column) { return column.second > leader.lastCommitted; };
-    if (open && std::ranges::none_of(columns, [open](const auto& column) { return column.second == open->zxid; }))
-        return;
-    if (p.cluster.traffic.isOn || open || std::ranges::none_of(columns, isOpen))
-        row.equal<"the slots fill with the ACKs">(
-            checks, open ? std::min<int>(std::ssize(open->acks), leader.needed) : leader.needed, open != nullptr);
+    const auto isNamed = [&row](const auto& column) { return row.labels.contains(spell(column.second)); };
+    const auto named = std::ranges::find_if(columns, isNamed);
+    row.holds<"the slots name the write that they count">(
+        named != columns.end() || (row.labels.isEmpty() && (p.cluster.traffic.isOn || columns.size() == 1)),
+        named != columns.end());
+    const Zxid counted = named != columns.end() ? named->second : columns.rbegin()->second;
+    const ProposalView* open = findBy(leader.outstanding, counted, &ProposalView::zxid);
+    row.equal<"the slots fill with the ACKs">(
+        checks, open ? std::min<int>(std::ssize(open->acks), leader.needed) : leader.needed, open != nullptr);
 }
 
 inline void auditAcks(const Picture& p) {

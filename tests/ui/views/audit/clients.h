@@ -18,8 +18,7 @@ inline void auditClient(const Picture& p, const Item& card) {
     card.saysOnlyIf<"only a dead client has crashed">("(?i)^(crashed|down)$", !c.alive);
     card.saysOnlyIf<"only a frozen client is frozen">("(?i)^(frozen)$", c.frozen);
     if (const Countdown* due = countdownIn(p.cluster, c.id))
-        card.reads<"a session expires when its leader says">(
-            R"(^expires in (\d+) s)", (std::max(SimTime(), due->deadline - p.cluster.now).us + 999'999) / 1'000'000);
+        card.reads<"a session expires when its leader says">(R"(^expires in ([\d.]+) s)", secondsLeftOf(p, *due));
     if (c.cut)
         card.holds<"a client that is cut off is on no server">(!card.says(R"(^(on|CONNECTED to) S\d)"), c.connected);
     if (!c.pending.empty())

@@ -63,8 +63,9 @@ inline void auditLogRow(const Picture& p, const ServerView& s, const std::map<Zx
     if (log.empty()) return;
     note.reads<"a log out of view tells its end">(R"((?:ends at|…) (\d+\.\d+))", s.log.back().zxid);
     if (!columns.empty() && !p.one("more servers") && p.options.variants.empty())
-        note.reads<"a log counts its later entries">(
-            R"(^\+(\d+))", std::distance(log.upper_bound(columns.rbegin()->first), log.end()));
+        p.one("later entries", s.id.value, columns.rbegin()->first.value)
+            .reads<"a log counts its later entries">(
+                R"(^\+(\d+))", std::distance(log.upper_bound(columns.rbegin()->first), log.end()));
     if (p.view != ViewKind::Logs || !p.options.variants.empty()) return;
     std::size_t drawn = 0, folded = 0;
     for (const Item& cell : p.all("entry"))

@@ -50,7 +50,13 @@ inline void auditHiddenCapClients(const Picture& p) {
         const ClientView* process = clientIn(p.cluster, c.id);
         const bool looksUp =
             c.every.us > 0 || std::ranges::any_of(c.answers, [](const auto& a) { return a.has_value(); });
-        return process && !p.card(c.id) && (looksUp || !c.addresses.empty() || process->newest.op == OpCode::None);
+        const auto discovers = [&c](const RecipeView& recipe) {
+            const RecipePartView* part = findBy(recipe.parts, c.id, &RecipePartView::client);
+            return part && part->role == "discover";
+        };
+        return process && !p.card(c.id) &&
+               (looksUp || std::ranges::any_of(p.cluster.recipes, discovers) || !c.addresses.empty() ||
+                process->newest.op == OpCode::None);
     });
     if (const Item& period = p.one("cap period"))
         period.equal<"the CAP view counts the clients that it hides">(

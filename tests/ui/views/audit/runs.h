@@ -60,7 +60,7 @@ inline std::vector<StagedRun> runsOfServers(const std::string& start) {
         {"newer zxid", "servers 3",
          start + R"(crash S2; C3 set /a "y"; run 1s; crash S3; run 1s; look; start S2; look 6 1;)"
                  "run 1s; look;"},
-        {"older zxid", "servers 5", start + R"(crash S4; C3 set /a "y"; run 1s; crash S5; start S4; look 6 2;)"},
+        {"older zxid", "servers 5", start + R"(crash S4; C3 set /a "y"; run 1s; crash S5; start S4; look 16 2;)"},
         {"two leaders", "servers 3",
          start + "fill S1 dataDir; look; free S1; link S1-S2 loss 20%; cut S3; force timeout S1;"
                  "force timeout S2; run 3s; look;"},

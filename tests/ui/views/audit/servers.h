@@ -132,6 +132,11 @@ inline void auditSides(const Picture& p) {
         .reads<"the voters that are up are counted">(R"(^(\d+)(?: of |/)(\d+))", spell(up, voters), up < voters);
 }
 
+inline QString secondsLeftOf(const Picture& p, const Countdown& due) {
+    const double tenths = std::ceil(static_cast<double>(std::max(SimTime(), due.deadline - p.cluster.now).us) / 1e5);
+    return QString::number(tenths < 50 ? tenths / 10 : std::ceil(tenths / 10));
+}
+
 inline void auditCountdown(const Picture& p, ActorId owner) {
     const Item& bar = p.one("countdown", owner.server().value, owner.client().value);
     const Countdown* due = p.shows(Detail::Timeouts) ? countdownIn(p.cluster, owner) : nullptr;
@@ -139,7 +144,7 @@ inline void auditCountdown(const Picture& p, ActorId owner) {
                                                                     due != nullptr, due != nullptr);
     if (!due || !bar) return;
     const auto left = static_cast<double>(std::max(SimTime(), due->deadline - p.cluster.now).us);
-    if (left >= 1e6) bar.reads<"a countdown has its seconds, rounded up">(R"(([\d.]+) s\b)", qCeil(left / 1e6));
+    bar.reads<"a countdown has its seconds, rounded up">(R"(([\d.]+) s\b)", secondsLeftOf(p, *due));
     bar.reads<"a countdown names whom its owner gives up on">(R"(on (S\d+))", due->peer);
     bar.saysOnlyIf<"only a session expires">("(expires)", due->kind == Countdown::Kind::SessionExpires);
     if (bar.shapes.size() < 2 || bar.shapes.back().kind != ShapeKind::Rect) return;

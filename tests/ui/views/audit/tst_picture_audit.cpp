@@ -124,6 +124,7 @@ class TestPictureAudit : public ViewFixture {
             moment.options.sequenceStart.reset();
             if (place.isInspected) moment.options.sequenceStart = moment.trace.size() / 2;
             for (const ViewKind view : kAllViews) {
+                if (view == ViewKind::History) continue;  // It shows calls and no state. See tst_history_view.
                 moment.options.paths = {"/a"};
                 if (view == ViewKind::Overview && i > 0 && place.details.isEverything())
                     moment.options.paths = {"/a", "/b", "/e"};

@@ -2,6 +2,7 @@
 // An election: the candidates, the ballot boxes and their tallies, and how each server joins the winner.
 #pragma once
 
+#include "engine/simulator/lab/step_topics.h"
 #include "tests/ui/views/audit/picture.h"
 
 namespace zab::tests::pictures {
@@ -52,6 +53,11 @@ inline void auditBallotBox(const Picture& p, const Item& tally) {
             ballot.equal<"scissors mark a vote that cannot arrive">(ballot.hasIcon("scissors"), isCut,
                                                                     isCut != p.isCut(server.id, voter.id));
     }
+    if (const QString told = tally.read(R"(^S(\d+) leads$)"); !told.isEmpty())
+        tally.equal<"a newcomer counts the servers that name a leader">(
+            tally.read(R"(^(\d+) say)"), std::ranges::count_if(server.settled, [&told](const HeardVote& one) {
+                return one.vote.leader.value == told.toInt();
+            }));
     const ServerId choice{tally.read(R"(^S(\d+)$)").toInt()};
     if (!choice) return;
     const auto count = std::ranges::count_if(votes, [choice](const auto& vote) { return vote.second == choice; });
@@ -59,12 +65,9 @@ inline void auditBallotBox(const Picture& p, const Item& tally) {
     if (!looks(server)) {
         tally.reads<"a final tally counts only the winner's votes">(counted, count, count < std::ssize(votes));
         tally.equal<"a final tally names the server's leader">(choice, server.leader);
-    } else if (server.settled.empty()) {
+    } else {
         tally.reads<"an open tally is the server's own count">(counted, server.tally, count < std::ssize(votes));
         tally.equal<"an open tally names the server's vote">(choice, server.vote.leader, choice != server.id);
-    } else {
-        tally.holds<"a newcomer counts no vote that it lacks">(tally.read(counted).toInt() <=
-                                                               std::max<std::int64_t>(count, server.tally));
     }
     tally.saysOnlyIf<"a tally claims only a quorum that was reached">("(quorum)", server.finalizing || !looks(server));
     tally.saysOnlyIf<"a tally needs votes only before its quorum">("(needs|/)", !server.finalizing && looks(server));
@@ -81,7 +84,10 @@ inline void auditStrikes(const Picture& p, const std::vector<std::tuple<Epoch, Z
             return shape.kind == ShapeKind::Polyline && p.isInRow(std::get<ServerId>(rival), shape.points.first());
         };
         for (const Item& column : p.all("field")) {
-            const bool isDue = losing < deciding && static_cast<int>(column.first) == losing;
+            // A server that still votes for itself has compared nothing yet.
+            const ServerView& server = p.server(std::get<ServerId>(rival));
+            const bool hasCompared = server.state != ServerState::Looking || server.vote.leader != server.id;
+            const bool isDue = hasCompared && losing < deciding && static_cast<int>(column.first) == losing;
             column.equal<"only a number that has already lost is struck out">(
                 std::ranges::any_of(column.shapes, isStrike), isDue, isDue);
         }
@@ -128,7 +134,7 @@ inline void auditJoining(const Picture& p) {
         steps.reads<"a server joins its own leader">(R"(^(S\d+)$)", s.leader, s.leader != s.id);
         steps.reads<"a server has accepted the new epoch">(R"(^epoch (\d+))", s.acceptedEpoch,
                                                            s.acceptedEpoch != s.currentEpoch);
-        steps.reads<"a leader picks its next epoch">(R"(^picks (\d+))", s.epochCandidate);
+        steps.reads<"a leader picks its next epoch">(R"(^picks epoch (\d+))", s.epochCandidate);
         steps.reads<"a learner gets what its leader has planned">("(DIFF|TRUNC|SNAP)",
                                                                   syncName(s.serving ? s.sync : s.planned));
         const auto& passed = s.phase == Phase::Discovery ? s.epochReported : s.newLeaderAcked;
@@ -225,6 +231,17 @@ inline void auditVotes(const Picture& p) {
     auditJoining(p);
 }
 
+inline bool hasNewcomerCompared(const Picture& p) {
+    std::set<ActorId> comparing;
+    for (EventId id = p.trace.size() - 1; id >= p.trace.firstKept(); --id) {
+        const Event& e = p.trace.at(id);
+        if (e.kind == EventKind::RoundStarted) return comparing.contains(e.actor);
+        if (has(std::array{RuleId::VoteHigherEpochWins, RuleId::VoteNewerZxidWins, RuleId::VoteHigherIdWins}, e.rule))
+            comparing.insert(e.actor);
+    }
+    return false;
+}
+
 inline void auditElectionStrip(const Picture& p) {
     const ElectionProgress& progress = p.cluster.subject.election;
     if (p.all("election stage").empty() || !p.hasPlainQuorums()) return;
@@ -240,7 +257,19 @@ inline void auditElectionStrip(const Picture& p) {
     if (names.value(current) == "Serve" && !isLed) current = -1;
     const bool hasQuorum = names.value(current) == "Quorum" && isWaiting && !progress.isJoin;
     if (hasQuorum) ++current;
-    const bool isStalled = progress.isStalled && current >= 0 && !hasQuorum;
+    const auto looks = [](const ServerView& s) {
+        return s.life == ServerLife::Up && s.votes() && s.state == ServerState::Looking;
+    };
+    const auto isStuck = [&](const ServerView& s) { return looks(s) && !s.reachesQuorum; };
+    const bool isRepaired = (p.cluster.leader || p.cluster.subject.topic == StepTopic::Action) &&
+                            std::ranges::any_of(p.cluster.servers, looks) &&
+                            std::ranges::none_of(p.cluster.servers, isStuck);
+    const bool isStalled = progress.isStalled && current >= 0 && !hasQuorum && !isRepaired;
+    const ServerView* winner = serverIn(p.cluster, progress.candidate);
+    const bool isElected = winner && leads(*winner) && !winner->serving && !progress.isJoin;
+    if (progress.isStalled && current >= 0 && !hasQuorum && isRepaired) current = names.indexOf("Vote");
+    else if (isElected && !isStalled && QStringList{"Quorum", "Wait"}.contains(names.value(current)))
+        current = names.indexOf("New epoch");
     // The result of actions that led to an election has passed every stage, whoever joined last.
     const Event* term = p.trace.newest({{EventKind::LeaderEstablished}});
     const bool isResultOfElection = names.value(current) == "Serve" && p.cluster.subject.verdict != kNoEvent && term &&
@@ -250,7 +279,7 @@ inline void auditElectionStrip(const Picture& p) {
         const QString& name = names.at(pill.first);
         const QColor& fill = pill.shapes.front().fill;
         const bool isSkipped = current >= 0 && pill.first != current && progress.isJoin && !isResultOfElection &&
-                               QStringList{"Compare", "Wait", "New epoch"}.contains(name);
+                               (name == u"Compare" ? !hasNewcomerCompared(p) : name == u"Wait" || name == u"New epoch");
         const bool isPassed = pill.first < current && !isSkipped;
         pill.holds<"the stages run from left to right">(std::exchange(right, pill.bounds.right()) < pill.bounds.left());
         pill.reads<"a stage has its name">("(Notice|Vote|Compare|Quorum|Wait|New epoch|Synchronize|Serve)", name);

@@ -94,6 +94,11 @@ private slots:
         QVERIFY(stage().isVisible());
     }
 
+    void theSliderNamesItsClockBesideThePlots() {
+        openPlots(kLagsEarly);
+        QVERIFY(labelsOf(part<CaptionBar>()).contains("since the last action"));
+    }
+
     void cleanup() { dropWindow(); }
 
     void theyShowTheSimulatorsNumbers() {

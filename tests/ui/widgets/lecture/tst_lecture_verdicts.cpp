@@ -74,7 +74,7 @@ private slots:
         chooseFromMenu(lockCard(2), "C2 writes to the resource with its token");
         expectCaption("^The resource accepted C2's write");
         chooseFromMenu(lockCard(1), "C1 writes to the resource with its token");
-        expectCaption("C1 is frozen, so its request waits until it thaws.");
+        expectCaption("C1 is frozen, so it gets no reply until it thaws.");
         chooseFromMenu(lockCard(1), "Thaw");
         click("run.play");
         expectCaption("^The resource rejected C1's write, because token 1\\.\\d is older than 1\\.\\d\\.");

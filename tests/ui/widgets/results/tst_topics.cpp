@@ -4,7 +4,7 @@
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/views/election/election_race.h"
 #include "ui/widgets/results/result_editor.h"
-#include "ui/widgets/results/topic_buttons.h"
+#include "ui/widgets/results/topic_menu.h"
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -34,12 +34,20 @@ class TestTopics : public LectureFixture {
     }
     QStringList offered() const {
         QStringList labels;
-        for (const auto* one : part<TopicButtons>().findChildren<FrameButton*>())
-            if (one->isVisible()) labels << one->text();
+        for (const QAction* entry : part<TopicMenu>().menu()->actions())
+            if (entry->isVisible() && part<TopicMenu>().isVisible()) labels << entry->text();
         return labels;
     }
+    QAction& entry(const QString& name) const { return *part<TopicMenu>().findChild<QAction*>("topic." + name); }
+    void choose(const QString& name) {
+        QVERIFY(button("topics") && entry(name).isVisible());
+        QMenu& menu = *part<TopicMenu>().menu();
+        menu.popup({});
+        clickInMenu(menu, &entry(name));
+        rest();
+    }
     void edit(const QString& title, const QString& answer) {
-        click("topic.edit");
+        choose("edit");
         auto& editor = part<ResultEditor>();
         editor.findChild<QLineEdit*>()->setText(title);
         editor.findChild<QPlainTextEdit*>()->setPlainText(answer);
@@ -74,18 +82,18 @@ private slots:
         crashTheLeaderUnderALock();
         const QString first = caption();
         const QSize picture = stage().size();
-        QCOMPARE(offered(), QStringList({"About servers", "About requests", "About sessions", "About locks", "Edit"}));
-        click("topic.servers");
+        QCOMPARE(offered(), QStringList({"Servers", "Requests", "Sessions", "Locks", "Edit"}));
+        choose("servers");
         QVERIFY(caption().startsWith("S4 took over from S5") && !caption().contains("/lock"));
         QCOMPARE(shownView(), "election");
-        click("topic.sessions");
+        choose("sessions");
         QVERIFY2(caption().startsWith("The sessions of C1, C2, and C3 survived"), qPrintable(caption()));
         QCOMPARE(part<CaptionBar>().forClass().caption, caption());
         QCOMPARE(stage().options().highlights.size(), 3U);
-        click("topic.locks");
-        QVERIFY(caption().startsWith(kLockIsKept) && button("topic.locks")->isChecked());
+        choose("locks");
+        QVERIFY(caption().startsWith(kLockIsKept) && entry("locks").isChecked());
         QCOMPARE(shownView(), "locks");
-        click("topic.locks");
+        choose("locks");
         QCOMPARE(caption(), first);
         click("run.back");
         QCOMPARE(offered(), QStringList());
@@ -97,11 +105,11 @@ private slots:
         for (const int server : {1, 2, 3}) clickPower(server);
         click("run.play");
         click("read");
-        QVERIFY2(caption().contains("never sent (CONNECTIONLOSS)") && offered().contains("About requests"),
+        QVERIFY2(caption().contains("never sent (CONNECTIONLOSS)") && offered().contains("Requests"),
                  qPrintable(caption()));
         trigger("client.plays");
         click("read");
-        click("topic.requests");
+        choose("requests");
         QVERIFY2(caption().contains("keeps the request in its outgoing queue"), qPrintable(caption()));
     }
 
@@ -115,8 +123,8 @@ private slots:
         crashTheLeaderUnderALock();
         clickPower(5);
         click("run.play");
-        QVERIFY(offered().contains("About servers") && !offered().contains("About requests"));
-        click("topic.servers");
+        QVERIFY(offered().contains("Servers") && !offered().contains("Requests"));
+        choose("servers");
         QCOMPARE(exported().count("the clients reconnected"), 1);
     }
 
@@ -167,12 +175,12 @@ private slots:
     void aChosenTopicIsSavedUntilItIsTakenBack() {
         crashTheLeaderUnderALock();
         const QString unchosen = saved();
-        click("topic.sessions");
+        choose("sessions");
         const QString chosen = caption();
         QCOMPARE_NE(saved(), unchosen);
         reopen(saved());
         QCOMPARE(caption(), chosen);
-        click("topic.sessions");
+        choose("sessions");
         QCOMPARE(saved(), unchosen);
     }
 
@@ -192,7 +200,7 @@ private slots:
     void exportsPrintTheChosenAnswerFirstAndTheOthersBelow() {
         crashTheLeaderUnderALock();
         QVERIFY(exported().contains("\nSessions: The sessions of C1, C2, and C3 survived"));
-        click("topic.sessions");
+        choose("sessions");
         const QString text = exported();
         QVERIFY(text.contains("**" + caption() + "**\n\nServers: S4 took over from S5"));
         QVERIFY(text.contains(QString("\nLocks: ") + kLockIsKept) && text.count(caption()) == 1);
@@ -204,17 +212,17 @@ private slots:
         edit("<i>Kept?</i>", answer);
         reopen(saved());
         QCOMPARE(caption(), answer);
-        QVERIFY(button("topic.own")->isChecked() && offered().contains("Edited"));
+        QVERIFY(entry("own").isChecked() && offered().contains("Edited"));
         const auto prepared = std::pair(progress().branch.choices, shownView());
-        click("topic.servers");
+        choose("servers");
         QVERIFY(caption().startsWith("S4 took over") && exported().contains("Actions: S5 crashed"));
         const QString page = exported("html");
         QVERIFY(page.contains("&lt;i&gt;Kept?") && page.contains("&lt;b&gt;锁") && !page.contains("<b>锁"));
-        click("topic.own");
+        choose("own");
         QCOMPARE(caption(), answer);
         QVERIFY(std::pair(progress().branch.choices, shownView()) == prepared);
 
-        click("topic.edit");
+        choose("edit");
         for (auto* one : part<ResultEditor>().findChildren<QPushButton*>())
             if (one->text() == "Reset") one->click();
         part<ResultEditor>().accept();
@@ -263,7 +271,7 @@ private slots:
 
     void branchesShareTheChoicesOfTheirCommonPast() {
         crashTheLeaderUnderALock();
-        click("topic.locks");
+        choose("locks");
         const RunPlace result{view().step, view().now};
         for (const int server : {1, 2}) {
             clickPower(server);

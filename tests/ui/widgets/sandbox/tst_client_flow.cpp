@@ -327,7 +327,7 @@ void TestClientFlow::aLargeTreeUnfoldsPansAndZooms() {
         QApplication::sendEvent(&stage(), &move);
         QTest::mouseRelease(&stage(), Qt::LeftButton, {}, from + by);
     };
-    QVERIFY(!znode("/b/n68"));
+    QVERIFY(!znode("/b/n50"));
     clickShape(stage().scene().find({.kind = HitKind::Toggle, .path = "tree all /b"}));
     drag({0, -5000});
     QVERIFY(znode("/b/n68") && !znode("/b/n10"));

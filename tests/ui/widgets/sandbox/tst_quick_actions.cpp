@@ -99,7 +99,7 @@ private slots:
         QCOMPARE(tip("write"), "By C1 on /a. This request adds /a.");
         click("write");
         QCOMPARE(tip("write"), "By C1 on /a.");
-        QCOMPARE(tip("race"), "By C1, C2 on /a. This request adds C2.");
+        QCOMPARE(tip("race"), "By C1, C2 on /race. This request adds C2, /race.");
     }
 
     void theActingClientStaysUntilAnotherIsPicked() {

@@ -10,6 +10,7 @@
 #include "ui/drawing/scene/shapes.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/ways.h"
+#include "ui/words/text/stage_words.h"
 
 #include <QMap>
 
@@ -64,10 +65,12 @@ public:
             return now.contains(was.first) && now.at(was.first).sent.id != was.second.sent.id;
         });
         checkOneMoment(frame, now);
+        checkSingleness(frame, now);
         checkQueues(frame, now);
         if (!frame.flows) checkCards(frame);
         if (!frame.flows) checkOwnAcks(frame);
         if (!frame.flows) checkSpentWatches(frame);
+        if (!frame.flows) checkRequestsArrive(frame, now);
         checkWords(frame, now);
         if (!frame.flows) checkMoves(frame, now);
         if (!frame.flows) checkText(frame, now);
@@ -150,6 +153,16 @@ private:
         }
     }
 
+    /// One message is in one place, also while it fades from there into another.
+    void checkSingleness(const Frame& frame, const Sightings& now) {
+        for (const auto& [number, seen] : now) {
+            const auto isAlsoIt = [&seen](const ShapeGroup& thing) {
+                return thing.key == seen.thing->key && thing.target == seen.thing->target && !thing.shapes.empty();
+            };
+            if (std::ranges::count_if(frame.picture.things, isAlsoIt) > 1) note("Is drawn twice", seen);
+        }
+    }
+
     void checkEffectWaits(const Frame& frame, const Sighting& seen) {
         if (seen.sent.message != MessageType::Ack || seen.end->kind != EventKind::PacketDelivered) return;
         const auto isCheckMark = [](const Shape& shape) { return shape.kind == ShapeKind::Icon; };
@@ -172,23 +185,44 @@ private:
         const Event* crash = frame.trace.newest({{EventKind::ServerCrashed}, seen.sent.actor, frame.trace.size()});
         const ShapeGroup* card = frame.picture.find({HitKind::Server, sender->id});
         if (!card || !crash || crash->time > seen.end->time) return;
-        if (const QColor fill = card->shapes.front().fill;
-            fill != crashedColors(false).fill && fill != crashedColors(true).fill)
-            note("Drops before its server is down", seen);
+        // The card of a server that is no member is plain whether it runs or not, so there the power button tells.
+        const ShapeGroup* power = frame.picture.find({HitKind::Power, sender->id});
+        const QColor fill = card->shapes.front().fill;
+        const bool looksDown = sender->member ? fill == crashedColors(false).fill || fill == crashedColors(true).fill
+                                              : !power || power->shapes.front().fill == power->shapes.front().stroke;
+        if (!looksDown) note("Drops before its server is down", seen);
     }
 
-    /// Cause first: the leader's own check flies only to the column of a write that it has logged.
+    /// Cause first: the leader's own check shows only once its entry is on disk, and no check travels ahead of that.
     void checkOwnAcks(const Frame& frame) {
-        for (const ShapeGroup& token : frame.picture.things) {
-            if (!isToken(token) || textOf(&token) != QLatin1String("check")) continue;
-            const auto awaitsIt = [&](const ShapeGroup& lamp) {
-                const HitTarget& t = lamp.target;
-                return t.kind == HitKind::AckLamp && t.other == t.server && textOf(&lamp).isEmpty() &&
-                       frame.picture.find({.kind = HitKind::LogCell, .server = t.server, .zxid = t.zxid});
+        for (const ShapeGroup& check : frame.picture.things) {
+            const HitTarget& t = check.target;
+            const bool isOwn = t.kind == HitKind::AckLamp && t.other == t.server && check.opacity == 1;
+            if (textOf(&check) != QLatin1String("check") || !(isOwn || isToken(check))) continue;
+            const ShapeGroup* entry =
+                frame.picture.find({.kind = HitKind::LogCell, .server = t.server, .zxid = t.zxid});
+            const auto isOnWayToLog = [name = zxidWord(t.zxid)](const ShapeGroup& one) {
+                return isToken(one) && textOf(&one) == name && !one.shapes.front().dash.isEmpty();
             };
-            if (std::ranges::none_of(frame.picture.things, awaitsIt))
-                faults.insert(QStringLiteral("An ACK flies before its write is logged"),
+            if (isToken(check) || (entry && entry->opacity == 1 && !entry->shapes.front().dash.isEmpty()) ||
+                (!entry && std::ranges::any_of(frame.picture.things, isOnWayToLog)))
+                faults.insert(QStringLiteral("An ACK comes before its write is on disk"),
                               QStringLiteral("step %1").arg(m_step));
+        }
+    }
+
+    /// Cause first: no server has a waiter's watch whose request is still on its client's wire.
+    void checkRequestsArrive(const Frame& frame, const Sightings& now) {
+        for (const auto& [number, seen] : now) {
+            if (seen.sent.message != MessageType::ClientRequest || !seen.isOnItsWay()) continue;
+            const Event* set = frame.trace.newest(
+                {{EventKind::WatchSet}, seen.sent.peer, frame.trace.size(), seen.end->id},
+                [&seen](const Event& e) { return e.peer == seen.sent.actor && e.time == seen.end->time; });
+            const QString key =
+                set ? keyOf("lock watch", frame.trace.text(set->text), set->peer.client().value) : QString();
+            if (const ShapeGroup* watch = set ? findBy(frame.picture.things, key, &ShapeGroup::key) : nullptr;
+                watch && watch->opacity == 1 && !m_textsAtStart.contains(key))
+                note("A watch is drawn before the arrival of", seen);
         }
     }
 

@@ -91,6 +91,39 @@ private slots:
         expectNoFault("ZAB_LAB=" + path);
     }
 
+    /// A reader has to be able to follow these without their captions. Each names the part of its run that is filmed.
+    void aSceneForReadersPlaysTruly_data() {
+        QTest::addColumn<QString>("path");
+        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/tests/ui/widgets/stage/scenes").entryInfoList({"*.lab"}))
+            QTest::newRow(qPrintable(file.baseName())) << file.filePath();
+    }
+    void aSceneForReadersPlaysTruly() {
+        QFETCH(QString, path);
+        if (qEnvironmentVariableIsSet("ZAB_SEED") || qEnvironmentVariableIsSet("ZAB_LAB")) return;
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QString script = QString::fromUtf8(file.readAll());
+        const QRegularExpressionMatch part = QRegularExpression(R"(# film: ([\d.]+)s\.\.([\d.]*))").match(script);
+        QVERIFY(part.hasMatch());
+        const auto timeOf = [&part](int group) { return SimTime{qRound64(part.captured(group).toDouble() * 1e6)}; };
+        openPlayed(script.toStdString());
+        const SimTime end = part.captured(2).isEmpty() ? view().now : timeOf(2);
+        action("present").trigger();
+        m_window->showNormal();  // The test's screen is smaller than a projector's.
+        m_window->resize(1366, 768);
+        m_window->client().ask(SeekToTime{timeOf(1)});
+        nextFrame();
+        AnimationTimer::skip(std::chrono::minutes(1));
+        nextFrame();
+        m_rules.skipTo(view());
+        for (const int endMs = m_nowMs + 240'000; view().now < end && m_nowMs < endMs;) {
+            if (!progress().playing) m_window->client().play();
+            judge(1000);
+        }
+        QVERIFY(view().now >= end && m_rules.landings > 0);
+        expectNoFault({});
+    }
+
     void aRandomSandboxPlaysTruly_data() {
         QTest::addColumn<qulonglong>("seed");
         for (const qulonglong seed : tests::seedsToTry(7, 140)) QTest::addRow("seed%llu", seed) << seed;

@@ -57,7 +57,8 @@ private slots:
     void everyViewHasPowerButtons() {
         open("C1 lock /l\nrun 1s\n");
         for (const ViewKind kind : kAllViews) {
-            if (kind == ViewKind::Cap) continue;  // this run has no Eureka
+            // This run has no Eureka, and the history has its servers folded.
+            if (kind == ViewKind::Cap || kind == ViewKind::History) continue;
             show(viewName(kind).data());
             clickPower(2);
             QVERIFY2(view().servers[1].life == ServerLife::Down, viewName(kind).data());
