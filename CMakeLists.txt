@@ -7,6 +7,7 @@ option(ZAB_UNITY "Compile the sources in batches, which is several times quicker
 option(ZAB_FIRST_PASS "Optimize next to nothing, so that the first window opens sooner" OFF)
 option(ZAB_PURE_ENGINE "Only the engine without Qt, and its tests (for the thread sanitizer)" OFF)
 set(ZAB_QCUSTOMPLOT_SOURCE "" CACHE PATH "A folder with qcustomplot.h and qcustomplot.cpp, where no package has the library")
+option(ZAB_LARGE_HEAP "Let each call of GCC take 3 GB instead of 1.5, which saves a seventh of its time" OFF)
 set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. address,undefined")
 
 # --- compiler ---------------------------------------------------------------------------------------------------------
@@ -54,8 +55,8 @@ else()
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         # These are false alarms about std::variant and std::string. The sanitizers look for the real ones.
         add_compile_options(-Wno-maybe-uninitialized $<$<BOOL:${MINGW}>:-Wno-restrict>)
-        # It would look for its own garbage from 128 MB on, which is a tenth of its time.
-        add_compile_options(--param=ggc-min-heapsize=524288 --param=ggc-min-expand=30)
+        # It would look for its own garbage from 128 MB on, which is a quarter of its time.
+        add_compile_options(--param=ggc-min-heapsize=$<IF:$<BOOL:${ZAB_LARGE_HEAP}>,1835008,524288> --param=ggc-min-expand=30)
         # In unity a source is an include, and GCC takes its own types for those of a header.
         add_compile_options($<$<BOOL:${ZAB_UNITY}>:-Wno-subobject-linkage>)
     endif()
@@ -220,10 +221,10 @@ file(CONFIGURE OUTPUT generated/engine/zookeeper/zab/rule_ids.h CONTENT "${rules
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zookeeper/zab/rules_list.h)
 include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
-zab_header(engine_header HEADERS app/build/engine_header.h)
+zab_header(engine_header LEVEL COLD HEADERS app/build/engine_header.h)
 if(NOT ZAB_PURE_ENGINE)
     add_compile_definitions(QT_STATICPLUGIN)  # for ui/drawing/theme/icon_plugin.h, but Qt's own headers read it
-    zab_header(qt_header HEADERS app/build/qt_header.h LINK Qt6::Core)
+    zab_header(qt_header LEVEL COLD HEADERS app/build/qt_header.h LINK Qt6::Core)
 endif()
 
 # The part of the engine that uses no Qt. Ninja starts the batches in this order, so the longest comes first.

@@ -11,7 +11,7 @@ if(ZAB_UNITY AND CMAKE_HOST_UNIX)
     include(bundles.cmake)
 endif()
 zab_header(test_header HEADERS "${PROJECT_SOURCE_DIR}/app/build/engine_header.h" <QtTest>
-    LINK Qt6::Test $<TARGET_NAME_IF_EXISTS:Qt6::Widgets>)
+    LINK Qt6::Test $<TARGET_NAME_IF_EXISTS:Qt6::Widgets> $<TARGET_NAME_IF_EXISTS:Qt6::Network>)
 
 if(TARGET Qt6::lupdate)
     set(lupdate "$<TARGET_FILE:Qt6::lupdate>")
@@ -243,7 +243,6 @@ endif()
 # For tst_builds: plays scripts to their digests.
 add_executable(digests engine/script/digests_main.cpp)
 target_link_libraries(digests PRIVATE zab_engine)
-zab_use_header(digests engine_header)
 add_dependencies(tst_builds digests)
 
 if(TARGET tst_simulated_user AND CMAKE_SYSTEM_NAME STREQUAL "Linux")

@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How sources become compiler calls. CONTRIBUTING.md explains the batches.
 
-# With Clang, a precompiled header makes a small batch cheap. GCC's would be 350 MB for each level of optimization.
+# With Clang, one precompiled header serves every level of optimization, and makes a small batch cheap.
+# GCC's takes 400 MB and serves one level, so it is made for the level that has the most batches.
 if(ZAB_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT EMSCRIPTEN)
+    set(precompiles ON)
+    set(precompilesEveryLevel ON)
+elseif(ZAB_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
     set(precompiles ON)
 endif()
 
@@ -14,9 +18,9 @@ endif()
 file(STRINGS "${editedList}" editedSources)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${editedList}")
 
-# zab_header(name HEADERS header... LINK library...): precompiles the headers for zab_use_header().
+# zab_header(name [LEVEL level] HEADERS header... LINK library...): precompiles the headers for zab_use_header().
 function(zab_header name)
-    cmake_parse_arguments(arg "" "" "HEADERS;LINK" ${ARGN})
+    cmake_parse_arguments(arg "" "LEVEL" "HEADERS;LINK" ${ARGN})
     if(NOT precompiles)
         return()
     endif()
@@ -24,14 +28,23 @@ function(zab_header name)
     add_library(${name} OBJECT "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
     target_link_libraries(${name} PRIVATE ${arg_LINK})
     target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
-    target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")  # ccache needs the same bytes each time
+    if(precompilesEveryLevel)
+        target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")  # ccache needs the same bytes each time
+    elseif(arg_LEVEL)
+        zab_optimization(options ${arg_LEVEL})
+        target_compile_options(${name} PRIVATE "${options}")
+    endif()
 endfunction()
 
 function(zab_use_header target header)
-    if(precompiles)
-        target_precompile_headers(${target} REUSE_FROM ${header})
-        # One header serves every level of optimization. Ninja, not Clang, checks that it is up to date.
+    if(NOT precompiles)
+        return()
+    endif()
+    target_precompile_headers(${target} REUSE_FROM ${header})
+    if(precompilesEveryLevel)  # Ninja, not Clang, checks that it is up to date.
         target_compile_options(${target} PRIVATE "SHELL:-Xclang -fno-validate-pch")
+    else()  # Another release of Qt may test a macro that differs. GCC then only reads the headers again.
+        target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
     endif()
 endfunction()
 
@@ -143,7 +156,7 @@ function(zab_group target name level)
     set(batchSize 24)
     if(level STREQUAL "HOT" OR EMSCRIPTEN)  # in the browser, whole groups make the download smaller
         list(LENGTH sources batchSize)
-    elseif(level STREQUAL "COLD" OR NOT precompiles)  # without the header, every batch parses it again
+    elseif(level STREQUAL "COLD" OR NOT precompilesEveryLevel)  # GCC instantiates the header's templates in every batch
         set(batchSize 36)
     endif()
     zab_split(${name} ${batchSize} ${sources})
@@ -182,6 +195,9 @@ function(zab_group target name level)
         list(APPEND options -DZAB_FIRST_PASS)
     endif()
     set_property(SOURCE ${compiled} PROPERTY COMPILE_OPTIONS "${options}")
+    if(NOT precompilesEveryLevel AND level MATCHES "HOT|WARM")
+        set_property(SOURCE ${compiled} PROPERTY SKIP_PRECOMPILE_HEADERS ON)
+    endif()
 endfunction()
 
 # zab_link_first(library library...): whoever links the first library gets the objects of the others before its own.

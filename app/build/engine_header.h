@@ -13,6 +13,8 @@
 #include <ranges>
 #include <set>
 
+// GCC stores no instantiated functions in the header, so it would repeat this work in every batch.
+#ifdef __clang__
 namespace zab::precompiled {
 
 /// The members of a large variant take seconds to instantiate. This makes the header do it once for all batches.
@@ -30,3 +32,4 @@ inline void instantiate(Lab& lab, ClusterView& view, Command& command) {
 }
 
 }  // namespace zab::precompiled
+#endif

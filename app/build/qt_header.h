@@ -8,6 +8,7 @@
 
 #include <QtCore>
 
+#ifdef __clang__
 namespace zab::precompiled {
 
 inline void instantiate(EngineRequest& request, Batch& batch) {
@@ -16,3 +17,4 @@ inline void instantiate(EngineRequest& request, Batch& batch) {
 }
 
 }  // namespace zab::precompiled
+#endif

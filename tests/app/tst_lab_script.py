@@ -335,6 +335,17 @@ class Build(unittest.TestCase):
         self.assertEqual(self.jobs(available(7), CXX="g++"), [4, 10])
         self.assertEqual(self.jobs(available(0.2), CMAKE_BUILD_PARALLEL_LEVEL="5"), [5, 1])
 
+    def test_gcc_gets_a_large_heap_only_if_that_costs_no_job(self):
+        for gigabytes, options in (64, " -DZAB_LARGE_HEAP=ON"), (40, ""):
+            clone = Clone(self, FEDORA)
+            clone.system(available(gigabytes))
+            clone.lab("test", CXX="g++")
+            self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release" + options])
+        with (clone.top / "build/CMakeCache.txt").open("a") as cache:
+            cache.write("ZAB_LARGE_HEAP:BOOL=ON\n")
+        clone.lab("test", CXX="g++")
+        self.assertIn("--parallel 13", clone.calls("cmake --build")[0])
+
     def test_a_container_limits_the_jobs(self):
         group = "sys/fs/cgroup/"
         for name, files, wanted in [
