@@ -9,6 +9,7 @@
 #include "ui/words/text/stage_words.h"
 
 #include <cmath>
+#include <deque>
 #include <mutex>
 
 namespace zab {
@@ -16,16 +17,23 @@ namespace {
 
 constexpr double kStartLine = 1.7;
 
-/// Each frame needs the verdict, and the calls change far less often, so the last search is kept.
+/// Each frame needs the verdict, and the calls change far less often. So the last searches are kept, one for each of
+/// two compared branches.
 HistoryVerdict searchForOrderOnce(const CallHistory& history) {
     static std::mutex guard;  // Exports draw in other threads.
-    static std::optional<std::pair<CallHistory, HistoryVerdict>> last;
+    static std::deque<std::pair<CallHistory, HistoryVerdict>> kept;
     const auto inputOf = [](const CallHistory& one) {
         return std::tie(one.calls, one.start, one.hasStart, one.isWhole);
     };
-    const std::scoped_lock lock(guard);
-    if (!last || inputOf(last->first) != inputOf(history)) last.emplace(history, searchForOrder(history));
-    return last->second;
+    std::unique_lock lock(guard);
+    for (const auto& [searched, verdict] : kept)
+        if (inputOf(searched) == inputOf(history)) return verdict;
+    lock.unlock();
+    HistoryVerdict verdict = searchForOrder(history);
+    lock.lock();
+    if (kept.size() == 2) kept.pop_front();
+    kept.emplace_back(history, verdict);
+    return verdict;
 }
 
 HistoryContent historyContentOf(const ViewInput& in) {
