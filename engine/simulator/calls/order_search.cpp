@@ -38,7 +38,7 @@ OrderSearch::OrderSearch(std::span<const StartingZnode> start, std::span<const H
 OrderResult OrderSearch::find(const CallSet& known, int mostSteps) {
     m_known = known;
     m_unknown = m_writes & ~known;
-    m_helpers.assign(m_byZxid.size(), std::nullopt);
+    m_withHelpers.assign(m_byZxid.size(), {});
     m_stepsLeft = mostSteps;
     const Position start{.done = {}, .used = {}, .state = m_model.begin(known)};
     m_once.reset();
@@ -66,16 +66,17 @@ std::optional<OrderSearch::Position> OrderSearch::after(std::size_t call, const 
 }
 
 bool OrderSearch::isNew(const Position& at, std::size_t next) {
-    std::string key(1, static_cast<char>(next));
-    for (const CallSet& set : {at.done, at.used & m_once}) key.append(reinterpret_cast<const char*>(&set), sizeof set);
-    key.append(reinterpret_cast<const char*>(at.state.data()), at.state.size() * sizeof(ZnodeModel::Node));
-    return m_seen.insert(std::move(key)).second;
+    m_key.assign(1, static_cast<char>(next));
+    for (const CallSet& set : {at.done, at.used & m_once})
+        m_key.append(reinterpret_cast<const char*>(&set), sizeof set);
+    m_key.append(reinterpret_cast<const char*>(at.state.data()), at.state.size() * sizeof(ZnodeModel::Node));
+    return m_seen.insert(m_key).second;
 }
 
 // Any other write of unknown outcome can just as well come after the call.
-const CallSet& OrderSearch::helpersOf(std::size_t call) {
-    std::optional<CallSet>& known = m_helpers[call];
-    if (known) return *known;
+const std::vector<std::size_t>& OrderSearch::withHelpers(std::size_t call) {
+    std::vector<std::size_t>& list = m_withHelpers[call];
+    if (!list.empty()) return list;
     CallSet helpers = m_model.clashesOf(call) & m_unknown;
     for (CallSet followed; followed != helpers;)
         for (const std::size_t write : m_byZxid)
@@ -83,7 +84,9 @@ const CallSet& OrderSearch::helpersOf(std::size_t call) {
                 followed.set(write);
                 helpers |= m_model.clashesOf(write) & m_unknown;
             }
-    return known.emplace(helpers);
+    for (const std::size_t one : m_byZxid)
+        if (one == call || helpers[one]) list.push_back(one);
+    return list;
 }
 
 bool OrderSearch::goOn(const Position& at) {
@@ -91,6 +94,7 @@ bool OrderSearch::goOn(const Position& at) {
     if (left.none()) return true;
     if (!isNew(at, CallHistory::kMostCalls)) return false;
     std::vector<std::size_t> ready;
+    ready.reserve(left.count());
     for (const std::size_t call : m_byZxid)
         if (left[call] && isReady(call, at)) ready.push_back(call);
     for (const std::size_t call : ready) {
@@ -106,11 +110,11 @@ bool OrderSearch::goOn(const Position& at) {
 }
 
 bool OrderSearch::leadUpTo(std::size_t call, const Position& at) {
-    const CallSet& helpers = helpersOf(call);
-    if (m_stepsLeft < 0 || (helpers.any() && !isNew(at, call))) return false;
+    const std::vector<std::size_t>& steps = withHelpers(call);
+    if (m_stepsLeft < 0 || (steps.size() > 1 && !isNew(at, call))) return false;
     for (const bool repeats : {false, true})
-        for (const std::size_t step : m_byZxid) {
-            const bool mayHelp = helpers[step] && at.used[step] == repeats && !(repeats && m_once[step]);
+        for (const std::size_t step : steps) {
+            const bool mayHelp = at.used[step] == repeats && !(repeats && m_once[step]);
             if (step == call ? repeats : !mayHelp || !isReady(step, at)) continue;
             const std::optional<Position> next = after(step, at);
             if (!next || !(step == call ? goOn(*next) : leadUpTo(call, *next))) continue;

@@ -42,7 +42,8 @@ private:
     std::optional<Position> after(std::size_t call, const Position& at);
     bool isReady(std::size_t call, const Position& at) const { return (m_before[call] & m_known & ~at.done).none(); }
     bool isNew(const Position& at, std::size_t next);
-    const CallSet& helpersOf(std::size_t call);
+    /// Returns the call and the writes of unknown outcome that can affect it, by zxid.
+    const std::vector<std::size_t>& withHelpers(std::size_t call);
 
     ZnodeModel m_model;
     std::vector<std::size_t> m_byZxid;       ///< The order inside the ensemble is tried first.
@@ -51,8 +52,9 @@ private:
 
     CallSet m_known, m_unknown;
     CallSet m_once;  ///< The search lets the other writes of unknown outcome take effect any number of times.
-    std::vector<std::optional<CallSet>> m_helpers;
+    std::vector<std::vector<std::size_t>> m_withHelpers;
     std::unordered_set<std::string> m_seen;  ///< It is never iterated.
+    std::string m_key;                       ///< Its memory serves every position.
     std::vector<std::size_t> m_order;
     int m_stepsLeft = 0;
 };
