@@ -236,15 +236,23 @@ void RunActions::stepForward() {
     if (playsToCaptions()) return goOn();
     // Away from the class, Right steps on beyond the last answer of a run.
     const bool leadsOn = m_shell.mode.layout().isPresenting() || m_shell.mode.layout().isQuiet || m_size == Step::Beat;
-    if (leadsOn && leads(CourseKey::Step)) return;
-    if (const std::optional<StepSize> size = engineSize()) m_shell.bench.client.stepForward(*size);
+    if (!leadsOn || !leads(CourseKey::Step)) stepForwardInRun();
+}
+
+void RunActions::stepForwardInRun() {
+    if (skipsLastMotion() || !mayContinue()) return;
+    if (playsToCaptions()) m_shell.bench.client.ask(PlayToCaption{});
+    else if (const std::optional<StepSize> size = engineSize()) m_shell.bench.client.stepForward(*size);
     else m_shell.bench.client.nextBeat(true);
 }
 
 void RunActions::goBack(CourseKey key) {
+    if (isOnDetour(m_shell)) stepBackOnDetour(m_shell);
+    else if (!leads(key)) stepBackInRun();
+}
+
+void RunActions::stepBackInRun() {
     LabClient& client = m_shell.bench.client;
-    if (isOnDetour(m_shell)) return stepBackOnDetour(m_shell);
-    if (leads(key)) return;
     // Before its first caption, a lesson has no picture that a newcomer could read.
     const bool isAtFirst = m_shell.progress().beat <= 1 && !m_shell.progress().playing && !m_shell.bench.feed.waits();
     if (playsToCaptions() && isAtFirst) client.ask(SeekToCaption{1});

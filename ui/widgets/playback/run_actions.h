@@ -65,6 +65,9 @@ public:
     void press(CourseKey key);
     /// Does what Next does, without that check.
     void goOn();
+    /// These take one step, and never lead to another stop of a course.
+    void stepForwardInRun();
+    void stepBackInRun();
     void endDetour() { emit detourEnded(); }
     /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
     bool playsToCaptions() const;

@@ -2,6 +2,7 @@
 #include "ui/widgets/playback/undo_actions.h"
 
 #include "ui/bridge/lab_client.h"
+#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
@@ -106,7 +107,8 @@ void addUndoActions(Shell& shell) {
     auto* edit = new EditHistory(shell);
     QObject::connect(&shell.bench.client, &LabClient::startedOver, &shell,
                      [&shell] { offerRunBeforeStartOver(shell); });
-    // In a run that is only watched there is nothing to take back, so the keys step.
+    // In a run that is only watched there is nothing to take back, so the keys step. They stay in that run, or one
+    // press too many would take back a prepared action of the lecture's next stop.
     const auto isWatched = [&shell] { return shell.mode.state().followsLesson || shell.showsReal(); };
     const auto isInRun = [&shell] { return !shell.mode.layout().home; };
     const auto canRedo = [&shell, edit] { return edit->canRedo() || shell.progress().redoable.has_value(); };
@@ -131,7 +133,7 @@ void addUndoActions(Shell& shell) {
              [=, &shell] { return isInRun() && (edit->canUndo() || undoableIn(shell.progress()) || isWatched()); }},
         [=, &shell] {
             if (edit->canUndo()) edit->undo();
-            else if (isWatched()) shell.actions.action("run.back").trigger();
+            else if (isWatched()) shell.part<RunActions>().stepBackInRun();
             else undoAction(shell);
         });
     shell.actions.add({.id = "redo",
@@ -143,7 +145,7 @@ void addUndoActions(Shell& shell) {
                       [=, &shell] {
                           if (edit->canRedo()) edit->redo();
                           else if (canRedo()) redoAction(shell);
-                          else shell.actions.action("run.step").trigger();
+                          else shell.part<RunActions>().stepForwardInRun();
                       });
 }
 
