@@ -81,8 +81,9 @@ bool EditHistory::isInReach(const Edit& edit) const {
         return one.id == edit.shown.id && one.script == edit.shown.script;
     };
     if (m_shell.isOpening()) return false;
+    const bool isAtLecture = m_shell.isSandbox() || progress.branch.id == edit.shownBefore;
     return isOfEdit(progress.branch) ||
-           (edit.isOfLecture && m_shell.isSandbox() && std::ranges::any_of(progress.branches, isOfEdit));
+           (edit.isOfLecture && isAtLecture && std::ranges::any_of(progress.branches, isOfEdit));
 }
 
 void EditHistory::undo() {
