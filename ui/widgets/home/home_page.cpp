@@ -88,6 +88,7 @@ HomePage::HomePage(Shell& shell)
 
     connect(m_picture, &LivePicture::powerClicked, this, &HomePage::togglePower);
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &HomePage::rememberSandbox);
+    connect(&shell.documents, &Documents::replaced, this, [this] { m_sandboxView = nullptr; });
     connect(m_picture, &LivePicture::changed, this, [this] {
         if (const QString status = m_picture->status(); status != m_status->text()) {
             m_status->setText(status);
