@@ -276,8 +276,8 @@ double Journeys::Journey::distanceAt(const Schedule& schedule, double ms) const 
 }
 
 // Messages move like the cars of a train: each waits behind those ahead of it, or at its sender. One that has come into
-// sight later than those behind it stays hidden until it is clear of them.
-void Journeys::keepInOrder(std::vector<Traveler>& travelers) {
+// sight among those behind it stays hidden until it is clear of them.
+void Journeys::keepInOrder(std::vector<Traveler>& travelers, const Schedule& schedule) {
     for (auto behind = travelers.begin(); behind != travelers.end(); ++behind) {
         const Journey& own = *behind->journey;
         for (auto ahead = travelers.begin(); ahead != behind && !own.lane.isEmpty() && !behind->isOver; ++ahead) {
@@ -290,7 +290,8 @@ void Journeys::keepInOrder(std::vector<Traveler>& travelers) {
             const double room = own.isCell ? (width + own.flight.width()) / 2 : kLeastGapPixels;
             const double most = ahead->distance + other.offset() - room - own.offset();
             if (behind->distance <= most) continue;
-            if (other.fadesIn && other.firstStill > own.firstStill) {
+            if (other.fadesIn && other.firstStill > own.firstStill &&
+                own.distanceAt(schedule, schedule.msOf(other.firstStill)) > most - ahead->distance) {
                 ahead->isHidden = true;
                 continue;
             }
@@ -319,7 +320,7 @@ void Journeys::addTo(StageScene& frame, const Schedule& schedule, double ms) con
         if (ms >= sentMs && !(isOver && journey.fate == Fate::Arrives))
             travelers.push_back({&journey, journey.distanceAt(schedule, ms), isOver, ms < sentMs + journey.delayMs});
     }
-    keepInOrder(travelers);
+    keepInOrder(travelers, schedule);
     for (const Traveler& traveler : travelers) {
         const Journey& journey = *traveler.journey;
         const double opacity = journey.opacityAt(schedule, ms);

@@ -79,7 +79,7 @@ private:
     /// `end` is the message's arrival or loss, or nullptr.
     static Fate fateOf(const Sighting& seen, const Event* end, const Input& in);
     FlightEnd originOf(const Sighting& seen, const Event& sent, const Input& in);
-    static void keepInOrder(std::vector<Traveler>& travelers);
+    static void keepInOrder(std::vector<Traveler>& travelers, const Schedule& schedule);
     static void giveTime(Journey& journey, const Sighting& seen, const Input& in);
 
     std::vector<Journey> m_journeys;  ///< in the order of sending
