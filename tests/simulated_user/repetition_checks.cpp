@@ -93,6 +93,10 @@ QString RepetitionChecks::surroundings() const {
     const EventFilter& filter = m_computer.shell().bench.lens.filter();
     QDebug(&text) << qToUnderlying(filter.topic) << filter.server.value << filter.hideNoise;
     if (state.isHome) text += StudyRecord::toFile();
+    // A student who tests themselves is not asked the claims that they have judged.
+    if (const Course* course = m_computer.shell().part<CourseLead>().shown();
+        course && course->kind == Course::Kind::SelfTest)
+        text += QString::number(course->stops.size());
     if (const auto& console = m_computer.shell().part<ConsolePanel>(); console.isVisible()) {
         QStringList lines;
         addVisible(lines, console);

@@ -34,11 +34,13 @@ void addBranch(Work& work, const BranchInfo& branch) {
         own << QStringLiteral("bookmark %1 %2").arg(mark.at.step).arg(QString::fromStdString(mark.note));
         work.marks.insert(own.last());
     }
+    QStringList views;
     for (const ResultChoice& choice : branch.choices) {
         work.texts.insert(typed(choice.answer));
-        own << QStringLiteral("result %1 %2 / %3").arg(choice.at.step).arg(typed(choice.title), typed(choice.answer));
-        if (choice.isEdited()) work.marks.insert(own.last());
-        own << typed(choice.topic + ' ' + choice.line + ' ' + choice.view);
+        QStringList& list = choice.isEdited() || !choice.topic.empty() || !choice.line.empty() ? own : views;
+        list << QStringLiteral("result %1 %2 / %3").arg(choice.at.step).arg(typed(choice.title), typed(choice.answer));
+        if (choice.isEdited()) work.marks.insert(list.last());
+        list << typed(choice.topic + ' ' + choice.line + ' ' + choice.view);
     }
     for (const auto& [step, counts] : branch.votes) {
         work.votes.insert({branch.script->title, step, counts});
@@ -47,7 +49,7 @@ void addBranch(Work& work, const BranchInfo& branch) {
     work.texts.insert(typed(branch.note));
     work.texts.erase(QString());
     if (!own.join(QString()).isEmpty()) work.contents << own.join("; ");
-    if (branch.hasWork()) work.branches << own.join("; ") + (branch.kept ? "; pinned" : "");
+    if (branch.hasWork()) work.branches << (own + views).join("; ") + (branch.kept ? "; pinned" : "");
 }
 
 // A file numbers its branches again, so the parent is named by its place.

@@ -31,8 +31,9 @@ struct Work {
     std::vector<Example> lecture;
     QStringList stops;     ///< This has a line for each stop of the outline, with its options and its note.
     QStringList branches;  ///< This has a line for each branch that would be worth saving.
-    QStringList contents;  ///< These lines are sorted, and leave out the pins, which Undo does not take back.
-    QStringList tree;      ///< This says of each branch where it comes from.
+    /// These lines are sorted. They leave out what Undo does not take back: pins, and the view that a result has kept.
+    QStringList contents;
+    QStringList tree;  ///< This says of each branch where it comes from.
 
     static Work of(const std::vector<BranchInfo>& all, const LectureOutline& outline);
     /// The lecture of a file is known only once its runs have been played.
