@@ -85,7 +85,7 @@ void Habits::planOpening() {
 // Opening another run would hide that a way in has left none, so an action comes first.
 void Habits::planWayIn() {
     QFile code(ZAB_SOURCE_DIR "/tests/compat/99cb5843/sandbox-code.txt");
-    ZAB_CHECK(code.open(QIODevice::ReadOnly));
+    if (!code.open(QIODevice::ReadOnly)) giveUp("The share code cannot be read", code.fileName());
     m_role = Role::Experimenter;
     plan({"launch " + anyOf({"", "resources/lessons/06-one-queue-each.lab", "tests/compat/99cb5843/sandbox.lab",
                              "tests/compat/format-3/zoo.cfg", "tests/compat/99cb5843/study.zabprogress",
