@@ -233,10 +233,14 @@ private:
                 m_textsAtStart.contains(band.key) || !m_textsAtStart.contains(keys::znode(band.target.path)))
                 continue;
             const QString key = keys::znode(band.target.path), before = m_textsAtStart.value(key);
+            // The picture has turned to another subject, and no longer tells whether the znode has changed.
+            if (!m_textsAtEnd.contains(key) && !m_textsAtEnd.contains(band.key)) continue;
             if (before != m_textsAtEnd.value(key) &&
                 before == textOf(findBy(frame.picture.things, key, &ShapeGroup::key)))
                 faults.insert(QStringLiteral("A watch is spent before its znode changes"),
-                              QStringLiteral("step %1").arg(m_step));
+                              QStringLiteral("step %1: %2 still says %3, and not %4")
+                                  .arg(m_step)
+                                  .arg(key, before, m_textsAtEnd.value(key)));
         }
     }
 
