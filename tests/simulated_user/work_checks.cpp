@@ -215,6 +215,11 @@ void WorkChecks::checkLecture(const State& now) const {
     auto next = now.work.lecture.begin();
     for (const Work::Example& example : m_last->work.lecture) {
         next = std::ranges::find(next, now.work.lecture.end(), example.questions, &Work::Example::questions);
+        // Where two runs of an ensemble have stops, either may count as its prepared one.
+        const auto isStop = [&now](const QString& text) { return !now.work.stops.filter(text).isEmpty(); };
+        if (next == now.work.lecture.end() && now.work.stops == m_last->work.stops &&
+            std::ranges::all_of(example.questions, isStop))
+            return;
         if (next == now.work.lecture.end()) return reportFault("The lecture has changed without an edit", change);
         const BranchInfo &before = example.run, &after = (next++)->run;
         // A lecturer who acts after the last action goes on preparing.

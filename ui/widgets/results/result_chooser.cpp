@@ -40,11 +40,35 @@ void openOverWindow(QDialog& dialog, const Shell& shell) {
     dialog.open();
 }
 
+/// The stop has the details that the outline holds for it now.
+LectureStop stopFor(const BranchInfo& run, const StoredQuestion& question, const Progress& progress) {
+    LectureStop stop{{}, ensembleOf(run, progress.branches).id, run.id, question};
+    const auto old =
+        std::ranges::find_if(progress.outline, [&stop](const LectureStop& one) { return one.isSameStop(stop); });
+    if (old != progress.outline.end()) stop.details = old->details;
+    return stop;
+}
+
+EditHistory::Edit withOutline(EditHistory::Edit edit, Shell& shell, const LectureStop& stop) {
+    const LectureOutline outline = shell.progress().outline;
+    LabClient& client = shell.bench.client;
+    edit.undo = [&client, outline, restoreText = edit.undo] {
+        restoreText();
+        client.post(SetOutline{outline});
+    };
+    edit.redo = [&client, outline, stop, storeText = edit.redo] {
+        client.post(SetOutline{outline});  // The other stops keep their runs, even if this is a what-if.
+        storeText();
+        client.post(DescribeStop{stop});
+    };
+    return edit;
+}
+
 }  // namespace
 
 ResultChooser::ResultChooser(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto isInExperiment = [this, &shell] { return result() || (!shell.mode.layout().home && shell.isSandbox()); };
-    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), {"lecture", 21}});
+    shell.actions.addMenu({"result", QT_TRANSLATE_NOOP("Shell", "Result"), unlisted("lecture", 21)});
     shell.actions.add({.id = "result.topic",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next topic"),
                        .keys = "Shift+T",
@@ -170,6 +194,9 @@ EditHistory::Edit ResultChooser::editOfChoice(const BranchInfo& run, const Resul
 
 void ResultChooser::storeEdit(const BranchInfo& run, const ResultChoice& edited) {
     EditHistory::Edit edit = editOfChoice(run, edited);
+    // A title is a question, so it takes its place in the outline like one that was typed as such.
+    if (edited.title != choiceAt(edited.at, run.choices).title)
+        edit = withOutline(std::move(edit), m_shell, stopFor(run, {edited.title, edited.at, true}, m_shell.progress()));
     edit.redo();
     if (edited != choiceAt(edited.at, run.choices)) m_shell.part<EditHistory>().note(std::move(edit));
 }
@@ -189,7 +216,14 @@ void ResultChooser::ask(bool isAboutResult) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const RunPlace here{view.step, view.now};
     if (m_shell.progress().playing) m_shell.bench.client.ask(SeekToPlace{here});
+    // A question about the first election is stored at the start, where it must not replace another unseen.
+    const auto isAtStart = [this](const OwnQuestion& one) {
+        return !one.text.empty() && one.start.step == m_shell.progress().start.step;
+    };
+    const auto first = std::ranges::find_if(questions.all(), isAtStart);
+    const bool isElectionAsked = !result() && isAtFirstElection() && first != questions.all().end();
     const OwnQuestion* old = questions.isAtStart() ? questions.shown() : nullptr;
+    if (!old && isAboutResult && isElectionAsked) old = &*first;
     const RunPlace start = old ? old->start : here;
     std::optional<RunPlace> titled, answered;
     if (old) titled = old->titled;
@@ -197,7 +231,7 @@ void ResultChooser::ask(bool isAboutResult) {
     const BookmarkTexts texts = textsAt(here.step, m_shell.progress().branch.bookmarks);
     std::string text = texts.asks() ? texts.question : std::string();
     if (old) text = old->text;
-    const bool offersResult = !old && (answered || isAtFirstElection());
+    const bool offersResult = !old && !isElectionAsked && (answered || isAtFirstElection());
     const LectureStop* stop = m_shell.part<LectureLead>().shownStop();
     const StopDetails details = stop && stop->question.text == text ? stop->details : StopDetails();
     auto* dialog = new QuestionDialog(QString::fromStdString(text), details, offersResult, &m_shell.window);
@@ -240,20 +274,9 @@ void ResultChooser::store(const BranchInfo& run, const StoredQuestion& question,
     const std::string before = question.isTitle ? titled.title : textsAt(question.at.step, run.bookmarks).question;
     titled.title = question.text;
     EditHistory::Edit edit = question.isTitle ? editOfChoice(run, titled) : editOfBookmark(run, question);
-    const LectureOutline outline = m_shell.progress().outline;
-    const LectureStop stop{{}, ensembleOf(run, m_shell.progress().branches).id, run.id, question, details};
-    const auto old = std::ranges::find_if(outline, [&stop](const LectureStop& one) { return one.isSameStop(stop); });
-    const bool hasChanged = question.text != before || details != (old == outline.end() ? StopDetails() : old->details);
-    LabClient& client = m_shell.bench.client;
-    edit.undo = [&client, outline, restoreText = edit.undo] {
-        restoreText();
-        client.post(SetOutline{outline});
-    };
-    edit.redo = [&client, outline, stop, storeText = edit.redo] {
-        client.post(SetOutline{outline});  // The other stops keep their runs, even if this is a what-if.
-        storeText();
-        client.post(DescribeStop{stop});
-    };
+    LectureStop stop = stopFor(run, question, m_shell.progress());
+    const bool hasChanged = std::exchange(stop.details, details) != details || question.text != before;
+    edit = withOutline(std::move(edit), m_shell, stop);
     edit.redo();
     if (hasChanged) m_shell.part<EditHistory>().note(std::move(edit));
 }
