@@ -10,6 +10,7 @@
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/sandbox/card_popover.h"
 #include "ui/widgets/stage/stage_view.h"
 
 #include <QAbstractButton>
@@ -56,6 +57,8 @@ void addVisible(QStringList& screen, const QWidget& parent) {
         const QString kind = QString(widget->metaObject()->className()).section("::", -1);
         // A message or an announcement answers a gesture, so it may come only once, or outlast a change of settings.
         if (kind == "Announcer" || widget->objectName() == "message") continue;
+        // Like a menu, a popover closes when a setting changes.
+        if (qobject_cast<const CardPopover*>(widget)) continue;
         // Qt never translates the scroll buttons of a tab bar again.
         if (kind == "QToolButton" && qobject_cast<const QTabBar*>(&parent)) continue;
         for (const QString& text : textsOf(*widget))

@@ -180,8 +180,8 @@ void ScreenChecks::checkRules() {
         return m_rules.skipTo(*feed.view());
     const QString caption = m_captions->forClass().caption;
     const EventId told = feed.progress().comparison ? kNoEvent : m_told.eventOf(caption).value_or(kNoEvent);
-    m_rules.see(
-        {picture, inside.scene, *feed.view(), feed.trace(), caption, told, feed.movement().flows, m_keepsBadge, true});
+    m_rules.see({picture, inside.scene, *feed.view(), feed.trace(), caption, told, feed.movement().flows, m_keepsBadge,
+                 true, m_computer.stage().kinds().front()});
     for (const QString& kind : m_rules.faults.keys())
         reportFault("A frame is false. " + kind.section(':', 0, 0), kind + ", " + m_rules.faults.take(kind));
 }

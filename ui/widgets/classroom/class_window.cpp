@@ -94,6 +94,7 @@ ClassWindow::ClassWindow(Shell& shell)
         OptionTile* tile = m_options.at(i) = new OptionTile(shell.bench.appearance, static_cast<int>(i) + 1);
         tile->setParent(this);
         tile->setFocusPolicy(Qt::NoFocus);
+        tile->hideToolTips();
         tile->stackUnder(m_sheet);
         connect(tile, &OptionTile::clicked, m_optionRow.tiles().at(i), &OptionTile::click);
     }
@@ -280,7 +281,6 @@ void ClassWindow::showOptions(const ClassLayout& layout) {
         hasChanged = true;
         placeInClass(tile, place);
         tile.setFace(face);
-        tile.setToolTip({});
     }
     if (hasChanged) OptionTile::fitTexts(m_options);
 }

@@ -25,6 +25,8 @@ OptionTile::OptionTile(const Appearance& appearance, int number)
 
 void OptionTile::setFace(const Face& face) {
     using enum Face::Mark;
+    // A finger never leaves the tile that it has tapped, so the next question's option would look chosen.
+    if (face.text != m_face.text) setAttribute(Qt::WA_UnderMouse, false);
     m_face = face;
     QStringList state;
     if (face.verdict != None) state << (face.verdict == Right ? tr("correct") : tr("wrong")) << face.belief;
@@ -35,7 +37,7 @@ void OptionTile::setFace(const Face& face) {
     state.removeAll(QString());
     setAccessibleName(tr("%1. %2").arg(m_number).arg(face.text));
     setAccessibleDescription(state.join(QStringLiteral("; ")));
-    setToolTip((QStringList(face.text) + state).join(QLatin1Char('\n')));
+    if (m_hasToolTip) setToolTip((QStringList(face.text) + state).join(QLatin1Char('\n')));
     m_hands->setAccessibleName(tr("Hands raised for %1").arg(accessibleName()));
     update();
 }

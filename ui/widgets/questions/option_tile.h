@@ -34,6 +34,8 @@ public:
     OptionTile(const Appearance& appearance, int number);
 
     void setFace(const Face& face);
+    /// A tooltip would cover what the class reads.
+    void hideToolTips() { m_hasToolTip = false; }
     int textPixels() const { return m_pixels; }
     bool isTextCut() const { return overflows(m_pixels); }
     const Face& face() const { return m_face; }
@@ -60,6 +62,7 @@ private:
     QSpinBox* m_hands;  ///< hidden until the lecturer counts hands
     Face m_face;
     int m_pixels = 14;
+    bool m_hasToolTip = true;
 };
 
 }  // namespace zab

@@ -29,6 +29,7 @@ struct Frame {
     bool flows = false;         ///< Time passes without steps, so a message is drawn only in the middle of its way.
     bool keepsBadge = false;    ///< The badge was true before the step too, so it may come on whenever there is room.
     bool mayBeCrowded = false;  ///< A small or full picture has no room to show that a message has advanced.
+    ViewKind kind = ViewKind::Overview;  ///< Only a test that can change the view within a step needs to say it.
 };
 
 class FrameRules {
@@ -51,7 +52,8 @@ public:
         if (isNewStep) m_firstOfStep = m_read;
         if (isNewStep) m_cellsAtStart = m_cellsAtEnd;
         m_cellsAtEnd = cellsOf(frame.atRest);
-        if (isNewStep) m_textsAtStart = m_textsAtEnd;
+        if (isNewStep) m_textsAtStart = m_textsAtEnd, m_kindAtStart = m_kindAtEnd;
+        m_kindAtEnd = frame.kind;
         m_textsAtEnd.clear();
         for (const ShapeGroup& thing : frame.atRest.things) m_textsAtEnd[thing.key] = textOf(&thing);
         // A paused picture has other labels, so it is laid out anew.
@@ -69,8 +71,11 @@ public:
         checkQueues(frame, now);
         if (!frame.flows) checkCards(frame);
         if (!frame.flows) checkOwnAcks(frame);
-        if (!frame.flows) checkSpentWatches(frame);
-        if (!frame.flows) checkRequestsArrive(frame, now);
+        // The picture of another view does not tell which watches there were before the step.
+        if (!frame.flows && m_kindAtStart == m_kindAtEnd) {
+            checkSpentWatches(frame);
+            checkRequestsArrive(frame, now);
+        }
         checkWords(frame, now);
         if (!frame.flows) checkMoves(frame, now);
         if (!frame.flows) checkText(frame, now);
@@ -233,8 +238,6 @@ private:
                 m_textsAtStart.contains(band.key) || !m_textsAtStart.contains(keys::znode(band.target.path)))
                 continue;
             const QString key = keys::znode(band.target.path), before = m_textsAtStart.value(key);
-            // The picture has turned to another subject, and no longer tells whether the znode has changed.
-            if (!m_textsAtEnd.contains(key) && !m_textsAtEnd.contains(band.key)) continue;
             if (before != m_textsAtEnd.value(key) &&
                 before == textOf(findBy(frame.picture.things, key, &ShapeGroup::key)))
                 faults.insert(QStringLiteral("A watch is spent before its znode changes"),
@@ -429,6 +432,7 @@ private:
     std::set<std::uint64_t> m_held;         ///< These have waited at a cut, or to be sent again.
     std::vector<QRectF> m_cellsAtStart, m_cellsAtEnd;
     QMap<QString, QString> m_textsAtStart, m_textsAtEnd;
+    ViewKind m_kindAtStart = ViewKind::Overview, m_kindAtEnd = ViewKind::Overview;
     bool m_plays = false, m_hasLastFrame = true;
     EventId m_read = 0, m_firstOfStep = 0;
     Sightings m_before;
