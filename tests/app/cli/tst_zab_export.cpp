@@ -5,6 +5,7 @@
 #include "tests/ui/widgets/classroom/phone_clients.h"
 
 #include <QImageReader>
+#include <QProcess>
 #include <QXmlStreamReader>
 
 using namespace zab;
@@ -102,8 +103,24 @@ private slots:
             QVERIFY(callZab({"export", lesson(), "--webm", m_folder.filePath("no.webm")}).err.contains("ffmpeg"));
             QSKIP("ffmpeg is not on PATH");
         }
-        QVERIFY(
-            exported(lesson(), "webm", {"--at", "text2..text3", "--size", "320x200"}).startsWith("\x1a\x45\xdf\xa3"));
+        const QStringList range{"--at", "text2..text3", "--size", "320x200"};
+        QVERIFY(exported(lesson(), "webm", range).startsWith("\x1a\x45\xdf\xa3"));
+        const QImage ofGif = QImage::fromData(exported(lesson(), "gif", range));
+        QCOMPARE(QProcess::execute("ffmpeg", {"-v", "error", "-nostdin", "-i", m_folder.filePath("out.webm"),
+                                              "-frames:v", "1", m_folder.filePath("first.png")}),
+                 0);
+        const QImage ofWebm(m_folder.filePath("first.png"));
+        QCOMPARE(ofWebm.size(), ofGif.size());
+        // Both formats lose a little, but frames in another pixel format would have other colors everywhere.
+        int unlike = 0;
+        for (int y = 0; y < ofGif.height(); ++y)
+            for (int x = 0; x < ofGif.width(); ++x) {
+                const auto blueness = [&](const QImage& image) {
+                    return qBlue(image.pixel(x, y)) - qRed(image.pixel(x, y));
+                };
+                unlike += std::abs(blueness(ofWebm) - blueness(ofGif)) > 30 ? 1 : 0;
+            }
+        QVERIFY2(unlike < ofGif.width() * ofGif.height() / 25, qPrintable(QString::number(unlike)));
     }
 
     /// What ShiViz demands: a host's own count goes up by one with each of its events, and nobody knows of an event

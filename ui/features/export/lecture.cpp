@@ -226,12 +226,15 @@ QString markdownOfResult(const Stop& stop) {
 QString markdownOfStop(const Stop& stop) {
     const Batch& still = stop.still;
     const std::optional<Asking>& asking = still.progress.asking;
-    const QString sentence = asMarkdownText(closingSentenceOf(stop)), note = asMarkdownText(noteOf(still));
+    const QString sentence = asMarkdownText(closingSentenceOf(stop));
     QString out = sentence.isEmpty()
                       ? QString()
                       : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
     if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
-    return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
+    // A question is on a line of its own, below the note at the same place.
+    for (const QString& line : noteOf(still).split(u'\n', Qt::SkipEmptyParts))
+        out += QStringLiteral("> %1\n\n").arg(asMarkdownText(line));
+    return out;
 }
 
 }  // namespace

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/video.h"
 
-#include "engine/core/files/files.h"
 #include "engine/runs/playback/told_step.h"
 #include "ui/drawing/paint/stage_painter.h"
 #include "ui/features/export/gif_writer.h"
 #include "ui/views/motion/motion.h"
 #include "ui/words/narration/reading_time.h"
 
-#include <QBuffer>
+#include <QDataStream>
 #include <QDir>
 #include <QOperatingSystemVersion>
 #include <QProcess>
@@ -73,6 +72,27 @@ void shareCaptions(std::vector<Batch>& stills) {
         const StepSubject& told = before.progress.told ? *before.progress.told : before.view->subject;
         if (!hasOwnWords(before) && !replacesCaption(stills[i].view->subject, told)) stills[i].progress.told = told;
     }
+}
+
+// IVF is the simplest format that gives each raw frame a time. With it, a caption of five seconds is encoded once.
+void writeIvfHeader(QIODevice& device, QSize size) {
+    constexpr quint16 kVersion = 0, kHeaderBytes = 32;
+    constexpr quint32 kTicksPerSecond = 1000, kTicksPerUnit = 1;
+    constexpr quint64 kUnknownLength = 0;
+    QDataStream out(&device);
+    out.setByteOrder(QDataStream::LittleEndian);
+    device.write("DKIF");
+    out << kVersion << kHeaderBytes;
+    device.write("RGBA");
+    out << static_cast<quint16>(size.width()) << static_cast<quint16>(size.height()) << kTicksPerSecond << kTicksPerUnit
+        << kUnknownLength;
+}
+
+void writeIvfFrame(QIODevice& device, const QImage& rgba, qint64 atMs) {
+    QDataStream out(&device);
+    out.setByteOrder(QDataStream::LittleEndian);
+    out << static_cast<quint32>(rgba.sizeInBytes()) << atMs;
+    device.write(reinterpret_cast<const char*>(rgba.constBits()), rgba.sizeInBytes());
 }
 
 }  // namespace
@@ -158,41 +178,35 @@ Made Video::webm(const Pulse& pulse) const {
     const QString program = QStandardPaths::findExecutable(QStringLiteral("ffmpeg"), folders);
     if (program.isEmpty())
         return ExportText::tr("WebM export requires ffmpeg, which is not installed. GIF export works without it.");
-    // Each picture is a file, and a list says how long it stays: a sentence of five seconds is then encoded once, not
-    // sixty times.
+    // A WebM file states its length at its beginning, so ffmpeg cannot write it to a pipe.
     const QTemporaryDir folder;
-    const auto store = [&folder](const QByteArray& file, const QByteArray& bytes) {
-        const std::string path = folder.filePath(QString::fromLatin1(file)).toStdString();
-        return folder.isValid() && !files::writeFile(path, bytes.toStdString(), {.syncs = false});
-    };
-    QByteArray list = "ffconcat version 1.0\n", name;
-    const QByteArray rate = "\noption framerate 100\n";  // Otherwise, ffmpeg rounds each duration to 40 ms.
-    int count = 0;
-    const bool isPlayed =
-        play([&](double part) { return pulse(part / 2); },
-             [&](const QImage& picture, int milliseconds) {
-                 name = QByteArray::number(++count) + ".png";
-                 list += "file " + name + rate + "duration " + QByteArray::number(milliseconds / 1000.0) + '\n';
-                 QBuffer png;
-                 return picture.save(&png, "PNG", 85) && store(name, png.data());
-             });
-    QFile made(folder.filePath(QStringLiteral("film.webm")));
-    list += "file " + name + rate;  // else the last one would not stay
-    if (!isPlayed || !store("list", list))
-        return ExportText::tr("There is not enough space in the temporary folder for the video frames.");
+    if (!folder.isValid()) return ExportText::tr("ffmpeg could not create the video: %1").arg(folder.errorString());
     QProcess ffmpeg;
     ffmpeg.setWorkingDirectory(folder.path());
-    ffmpeg.start(
-        program,
-        QProcess::splitCommand(
-            u"-nostdin -v error -progress pipe:1 -f concat -safe 0 -i list -fps_mode vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
-    for (double done = 0; ffmpeg.state() != QProcess::NotRunning; ffmpeg.waitForFinished(100)) {
-        while (ffmpeg.canReadLine())
-            if (const QByteArray line = ffmpeg.readLine(); line.startsWith("frame="))
-                done = std::min(1.0, line.mid(6).trimmed().toDouble() / count);
-        if (!pulse(0.5 + done / 2)) ffmpeg.kill();
-    }
-    if (ffmpeg.exitStatus() == QProcess::NormalExit && ffmpeg.exitCode() == 0 && made.open(QIODevice::ReadOnly))
+    ffmpeg.start(program, QProcess::splitCommand(
+                              u"-v error -f ivf -c:v rawvideo -i pipe:0 -fps_mode vfr -c:v libvpx-vp9 -pix_fmt yuv420p "
+                              "-crf 32 -b:v 0 -g 60 -deadline realtime -cpu-used 7 -tune-content screen -threads 1 "
+                              "-bitexact film.webm"));
+    double done = 0;
+    const auto goesOn = [&](double part) { return pulse(done = part); };
+    QImage last;
+    qint64 atMs = 0;
+    const auto send = [&](const QImage& picture, int milliseconds) {
+        last = picture.convertToFormat(QImage::Format_RGBA8888);
+        writeIvfFrame(ffmpeg, last, std::exchange(atMs, atMs + milliseconds));
+        while (ffmpeg.bytesToWrite() > 0 && ffmpeg.state() != QProcess::NotRunning && pulse(done))
+            ffmpeg.waitForBytesWritten(100);
+        return ffmpeg.bytesToWrite() == 0 && ffmpeg.state() != QProcess::NotRunning;
+    };
+    writeIvfHeader(ffmpeg, m_size);
+    // The last picture comes twice, because a frame lasts only until the next one.
+    const bool isSent = play(goesOn, send) && send(QImage(last), 0);
+    ffmpeg.closeWriteChannel();
+    while (ffmpeg.state() != QProcess::NotRunning && !ffmpeg.waitForFinished(100))
+        if (!pulse(done)) ffmpeg.kill();
+    QFile made(folder.filePath(QStringLiteral("film.webm")));
+    if (isSent && ffmpeg.exitStatus() == QProcess::NormalExit && ffmpeg.exitCode() == 0 &&
+        made.open(QIODevice::ReadOnly))
         return made.readAll();
     return ExportText::tr("ffmpeg could not create the video: %1")
         .arg(QString::fromLocal8Bit(ffmpeg.readAllStandardError()).simplified().left(200));
