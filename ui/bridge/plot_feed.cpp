@@ -23,8 +23,13 @@ void PlotFeed::forgetAfter(SimTime time) {
 }
 
 void PlotFeed::take(const ClusterView& view, const BranchInfo& branch) {
-    // An action in the past starts another branch, which shares only what came before it.
-    if (std::exchange(m_branch, branch.id) != branch.id || std::max(branch.end, view.now) < m_latestView->now)
+    // After an action in the past, the run shares only what came before it with the one that was sampled.
+    const Trace& trace = m_feed.trace();
+    const EventId shared = std::min(trace.size(), m_latestTrace.size()) - 1;
+    const bool goesOtherWay =
+        trace.has(shared) && m_latestTrace.has(shared) && trace.at(shared) != m_latestTrace.at(shared);
+    if (std::exchange(m_branch, branch.id) != branch.id || std::max(branch.end, view.now) < m_latestView->now ||
+        goesOtherWay)
         forgetAfter(std::min(m_now, view.now));
     m_now = view.now;
     if (!view.playing || m_samples.empty()) m_playsSince = m_now;

@@ -323,12 +323,18 @@ void Branches::leaveLesson() {
 Phrase Branches::execute(const Command& command, bool continues) {
     if (Phrase why = refusalOfMove(shown().lab, command); !why.empty()) return why;
     if (!continues && !command.isOfRealClient()) beginAction();
-    const BranchInfo& info = m_all.at(m_shownId).info;
-    if (m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() ||
-        shown().player.isReplaying() || isSealed() || (!continues && hasBookmarkAhead())) {
+    BranchInfo& info = m_all.at(m_shownId).info;
+    const bool staysAsItIs = m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() ||
+                             isSealed() || (!continues && hasBookmarkAhead());
+    if (staysAsItIs || shown().player.isReplaying()) {
         if (Phrase why = Lab(shown().lab).execute(command); !why.empty())
             return why;  // what is refused changes nothing
-        fork();
+        if (staysAsItIs || command.isOfRealClient() || !hasOnlyTimeAhead()) {
+            fork();
+        } else {
+            shown().player.leave();
+            std::erase_if(info.choices, [this](const ResultChoice& one) { return one.at.step > shown().lab.step(); });
+        }
     }
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
     m_all.at(m_shownId).isOfThisClass = true;

@@ -207,6 +207,8 @@ private:
     void fork();
     /// A question or a note that lies ahead belongs to the run as it goes on without a new action.
     bool hasBookmarkAhead() const;
+    /// Whether the shown run is a sandbox in which only time has passed since the present moment.
+    bool hasOnlyTimeAhead() const;
     /// As a branch of its own, under a new id.
     void keepAsEarlier(Branch lesson);
     /// The lesson is about to be replaced by `next`; gives the marks that go over to that.

@@ -102,6 +102,19 @@ bool Branches::hasBookmarkAhead() const {
     return !branch.info.bookmarks.empty() && branch.info.bookmarks.back().at > placeOf(*branch.run);
 }
 
+bool Branches::hasOnlyTimeAhead() const {
+    const Branch& branch = m_all.at(m_shownId);
+    const auto& [lab, player] = *branch.run;
+    const RunPlace here = placeOf(*branch.run);
+    if (branch.start == RunPlace() || here < branch.start || lab.goal() || m_both || !player.atEnd()) return false;
+    const auto hasLeftLater = [&](const auto& other) {
+        return other.second.info.parent == m_shownId && other.second.info.leftAt > branch.run->lab.trace().size();
+    };
+    // The rest of the run is the prepared answer to a question.
+    return !hasOwnQuestions(branch.info) && commandsFromStep(lab, here.step).empty() &&
+           notesAfter(here, branch.info).empty() && std::ranges::none_of(m_all, hasLeftLater);
+}
+
 void Branches::leaveActionsAhead() {
     const bool hasActionAhead = !actions()->empty() && actions()->back().last.step >= shown().lab.step();
     if (!hasActionAhead && !hasBookmarkAhead()) return;

@@ -74,7 +74,7 @@ private slots:
         goBackIntoASecondWrite(MessageType::Proposal, 4);
         chooseFromMenu({HitKind::Packet}, "Drop");
         const QString name = branchName(progress().branch);
-        QVERIFY2(name.contains(QRegularExpression("^PROPOSAL to S\\d dropped$")), qPrintable(name));
+        QVERIFY2(name.contains(QRegularExpression(" · PROPOSAL to S\\d dropped$")), qPrintable(name));
     }
 
     void aClientInTheMinorityStaysThere() {
