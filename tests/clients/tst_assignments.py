@@ -178,7 +178,9 @@ class Lecturers(AssignmentCase):
         grader.write_text("import no_such_module\n")
         self.expect(assignment(folder / "mine", "grade"), 2, "The grader gave no verdict")
         (folder / "ours/assignment.json").write_text('{"title": "Ours", "file": "../lock.py"}')
-        self.expect(assignment(folder, "start", "ours", "other"), 2, "must be JSON of this form")
+        self.expect(assignment(folder, "start", "ours", "other"), 2, 'the key "file" must have')
+        (folder / "ours/assignment.json").write_text('{"file": "lock.py"}')
+        self.expect(assignment(folder, "start", "ours", "other"), 2, 'the key "title" must have')
 
     def test_contenders_also_start_after_the_graders_first_request(self):
         """They cannot be forked then, so they start as they do on Windows and macOS."""

@@ -66,7 +66,7 @@ std::variant<SharedMoment, Phrase> readMoment(const QString& text) {
         const bool isZipped = bytes.back() == kZippedMoment && bytes.front() == 0;  // by its own word less than 16 MB
         return unpacked((isZipped ? qUncompress(bytes.chopped(3)) : bytes.chopped(3)).toStdString(), shippedScripts());
     }
-    return Phrase(say::momentIsDamaged);
+    return letters.size() > kLongestMoment ? say::momentIsTooLong(kLongestMoment) : Phrase(say::momentIsDamaged);
 }
 
 }  // namespace zab

@@ -87,17 +87,17 @@ std::optional<Assignment> Assignment::open(const QString& nameOrFolder, QString&
     if (const QString why = readManifest(manifest, assignment.m_manifest); !why.isEmpty()) return refuse(why);
     static const QRegularExpression plainName(QStringLiteral(R"(\A\w[\w-]*\.py\z)"),
                                               QRegularExpression::UseUnicodePropertiesOption);
-    if (assignment.title({}).isEmpty() || !plainName.match(assignment.solutionFile()).hasMatch())
-        return refuse(tr("'%1' must be JSON of this form: %2")
-                          .arg(QDir::toNativeSeparators(manifest.fileName()),
-                               QLatin1String(R"({"title": "A barrier", "file": "barrier.py"})")));
+    const auto refuseKey = [&](const char* key, const char* example) {
+        return refuse(
+            tr("In '%1', the key \"%2\" must have a value such as \"%3\".")
+                .arg(QDir::toNativeSeparators(manifest.fileName()), QLatin1String(key), QLatin1String(example)));
+    };
+    if (assignment.title({}).isEmpty()) return refuseKey("title", "A barrier");
+    if (!plainName.match(assignment.solutionFile()).hasMatch()) return refuseKey("file", "barrier.py");
     QStringList needed{"task.md", "starter.py", "grader.py"};
     if (assignment.m_manifest.contains(u"javaFile")) {
         static const QRegularExpression className(QStringLiteral(R"(\A[A-Z]\w*\.java\z)"));
-        if (!className.match(assignment.javaFile()).hasMatch())
-            return refuse(tr("'%1' must be JSON of this form: %2")
-                              .arg(QDir::toNativeSeparators(manifest.fileName()),
-                                   QLatin1String(R"({..., "javaFile": "Barrier.java"})")));
+        if (!className.match(assignment.javaFile()).hasMatch()) return refuseKey("javaFile", "Barrier.java");
         needed << QStringLiteral("starter.java");
     }
     for (const QString& name : needed)
@@ -119,7 +119,11 @@ QString Assignment::startedIn(const QString& folder) {
 QString Assignment::name() const { return QDir(m_folder).dirName(); }
 
 QString Assignment::title(const QString& language) const {
-    return m_manifest["title." + language].toString(m_manifest[u"title"].toString());
+    // The title is printed, and a terminal would obey a control character.
+    static const QRegularExpression control(QStringLiteral("\\p{Cc}"));
+    return m_manifest["title." + language]
+        .toString(m_manifest[u"title"].toString())
+        .replace(control, QStringLiteral(" "));
 }
 
 /// "task.zh_CN.md" for "task.md", if the assignment has that translation.

@@ -50,6 +50,14 @@ std::int64_t versionAtTop(std::string_view text) {
     return 0;
 }
 
+/// Reading all the branches within the limit would take seconds, so they are counted first.
+std::optional<int> lineOfBranchBeyondLimit(std::string_view text) {
+    std::size_t branches = 0;
+    for (int line = 1; !text.empty(); ++line)
+        if (takeRawLine(text).starts_with("future ") && ++branches > Document::kMostSavedBranches) return line;
+    return std::nullopt;
+}
+
 /// `text` begins in that line of its file, and is cut before the first line that cannot be read. Null if no script is
 /// left.
 std::shared_ptr<const Script> scriptUpToDamage(std::string& text, int firstLine, const std::string& file,
@@ -314,6 +322,8 @@ std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const 
     const std::string_view text = script::withoutPadding(bytes);
     const std::int64_t version = versionAtTop(text);
     if (version >= script::kFirstDocumentVersion && version <= script::kDocumentVersion) {
+        if (const std::optional<int> line = lineOfBranchBeyondLimit(text))
+            return ScriptError{file, *line, 1, say::mostBranches(Document::kMostSavedBranches)};
         auto document = DocumentReader(file).read(text);
         // A Compose file begins with a version too.
         if (std::holds_alternative<ScriptError>(document) && script::isYaml(text, file))

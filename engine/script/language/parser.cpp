@@ -185,6 +185,7 @@ Script parseBranch(const script::BranchLines& branch, bool isWholeZooCfg, std::s
             else parseOne(line, number, script.statements);
         }
         number = branch.end;
+        if (script.statements.empty() && setup.lines.empty() && script.file.ends_with(".cfg")) throw ParseFailure{1, say::zooCfgIsEmpty};
         if (script.statements.empty()) script::finishSetup(script.scenario, setup);
         zooCfg.checkWhole();
         checkComparisonsAreLast(script);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whatever a lecturer does in whatever ships: its document opens as it was saved, and a copied moment is the same
 // picture elsewhere.
+#include "engine/core/base/phrases.h"
 #include "engine/core/base/prng.h"
 #include "engine/core/files/text_encoding.h"
 #include "engine/runs/document/document.h"
@@ -178,6 +179,18 @@ private slots:
         QVERIFY(std::get<Document>(parseDocument("version 3\nfuture 1" + script + "crash S1\n", "more.lab"))
                     .damage->text()
                     .find("can follow") != std::string::npos);
+    }
+
+    void whatIsBeyondALimitIsRefusedForThatReason() {
+        std::string text = "version 3\nshown 1\n";
+        for (std::size_t i = 1; i <= Document::kMostSavedBranches + 1; ++i)
+            text += "future " + std::to_string(i) + "\nversion 2\nservers 3\n";
+        QCOMPARE(english(std::get<ScriptError>(parseDocument(text + "end\n", "many.lab")).message),
+                 "a file can have at most 10000 branches");
+        QCOMPARE(english(std::get<ScriptError>(parseDocument("# nothing\n", "zoo.cfg")).message),
+                 "this zoo.cfg has no settings");
+        QVERIFY(std::get<Phrase>(readMoment("zab1:" + QString(kLongestMoment + 1, 'A'))) ==
+                say::momentIsTooLong(kLongestMoment));
     }
 
     void aFileInAnOddFormIsTheSameDocument() {

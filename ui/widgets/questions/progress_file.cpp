@@ -8,6 +8,8 @@
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 
+#include <QFileInfo>
+
 namespace zab {
 namespace {
 
@@ -35,10 +37,11 @@ public:
         QString problem;
         if (const std::optional<std::string> text = readTextFile(paths.first(), std::nullopt, problem))
             if (const QString why = StudyRecord::addFile(QByteArray::fromStdString(*text)); !why.isEmpty())
-                problem = tr("Cannot load %1. %2").arg(shownPath(paths.first()), why);
+                problem = tr("Cannot load %1. %2").arg(QFileInfo(paths.first()).fileName(), why);
         emit study.recordChanged();
         if (problem.isEmpty())
-            shell.messages.confirm(tr("The progress in %1 was added to yours.").arg(shownPath(paths.first())));
+            shell.messages.confirm(
+                tr("The progress in %1 was added to yours.").arg(QFileInfo(paths.first()).fileName()));
         else emit shell.documents.failed(problem);
         return true;
     }

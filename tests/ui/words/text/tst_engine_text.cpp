@@ -226,7 +226,7 @@ private slots:
     /// What nobody says any more has left the list.
     void everyPhraseIsSaid() {
         QString sources;
-        for (const char* folder : {ZAB_SOURCE_DIR "/engine", ZAB_SOURCE_DIR "/app"}) {
+        for (const char* folder : {ZAB_SOURCE_DIR "/engine", ZAB_SOURCE_DIR "/app", ZAB_SOURCE_DIR "/ui/bridge"}) {
             for (QDirIterator it(QString::fromUtf8(folder), {"*.cpp", "*.h"}, QDir::Files, QDirIterator::Subdirectories); it.hasNext();) {
                 QFile file(it.next());
                 QVERIFY(file.open(QIODevice::ReadOnly));
