@@ -168,7 +168,9 @@ std::optional<Draft> staleRead(DryRun& r) {
         // With the COMMIT a moment away the answer is a matter of microseconds, which nobody sees.
         const bool staysBehind =
             isCut(w, server, leader) || w.line(leader, server).latency > w.scenario().network.latency;
-        if (!path.empty() && staysBehind)
+        if (path.empty() || !staysBehind) continue;
+        // The client's card shows what it has just read, which would be the answer.
+        if (const ClusterView view = r.lab().view(); clientIn(view, client)->read.path != path)
             return readBehind(r, client, leader, path, false, say::quizAskRead(client, server, path));
     }
     return std::nullopt;

@@ -54,6 +54,14 @@ private slots:
                  Outcome::Unfit);
     }
 
+    void whatAClientHasJustReadIsNotAsked() {
+        const std::string behind =
+            kServing + "C2 connect S1\nC1 create /a 10\nrun 1s\ncut S1\nC1 set /a 20\nrun 50ms\n";
+        QCOMPARE(quizOf(played(behind), QuizKind::StaleRead, 1, english).outcome, Outcome::Asked);
+        QCOMPARE(quizOf(played(behind + "C2 get /a\nrun 50ms\n"), QuizKind::StaleRead, 1, english).outcome,
+                 Outcome::Unfit);
+    }
+
     void whoWinsIsNotAskedWhileALogIsAboutToChange() {
         const std::string behind = kThreeLogs + "fsync S1 50ms\nfsync S2 50ms\nstart all\nrun until leader\n";
         QCOMPARE(quizOf(played(behind), QuizKind::LeaderCrash, 1, english).outcome, Outcome::Unfit);
