@@ -45,6 +45,7 @@ private slots:
     void filtersOfDifferentKindsMustAllMatch() {
         const Called held = run("cut S2-S3\nC1 create /held\nrun 1s\n", {"--client", "C1", "--all"});
         QVERIFY2(held.code == 0, qPrintable(held.err));
+        QVERIFY2(has(held, "/held") && has(held, "COMMIT") && !has(held, "C2"), qPrintable(held.out));
         const Called client = run(kShort, {"--client", "C2"});
         QVERIFY2(has(client, "/apple") && has(client, "COMMIT 1\\.5") && !has(client, "C1|below"),
                  qPrintable(client.out));

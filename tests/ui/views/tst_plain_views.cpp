@@ -46,15 +46,26 @@ private slots:
         QCOMPARE(textOf(sceneOf(ViewKind::Overview, captions.at(6))).count("/job = C1"), 3);
     }
 
+    void badgesSayAFactOnce() {
+        const QString text =
+            textOf(sceneOf(ViewKind::Overview, captionsOf(courseLessons().back()).back(), {1900, 700}));
+        QVERIFY2(
+            text.count("two leaders") == 1 && text.contains("histories diverged") && !text.contains("the other lacked"),
+            qPrintable(text));
+    }
+
     void aCardHoldsTheWholeTree() {
-        for (const std::size_t lesson : {4U, 5U}) {
-            for (const tests::Moment& moment : captionsOf(courseLessons().at(lesson))) {
+        for (const char* lesson : {"05-majority-of-disks.lab", "06-one-queue-each.lab"}) {
+            int values = 0;
+            for (const tests::Moment& moment : captionsOf(*courseLessonOf(lesson))) {
                 const StageScene scene = sceneOf(ViewKind::Writes, moment, {1340, 490});
                 for (const ShapeGroup* value : thingsOf(scene, HitKind::Value)) {
                     const ShapeGroup* card = scene.find({HitKind::Server, value->target.server});
                     QVERIFY2(card && card->bounds.contains(value->bounds.center()), qPrintable(moment.name));
+                    ++values;
                 }
             }
+            QVERIFY2(values > 3, lesson);
         }
     }
 
@@ -238,13 +249,25 @@ private slots:
     }
 
     void aQueueShowsItsOrderOnAPhone() {
-        tests::Moment waiting = captionsOf(courseLessons().at(5)).at(6);
-        const QString plain = textOf(sceneOf(ViewKind::Writes, waiting, kPhoneSize));
-        QVERIFY2(plain.contains(QRegularExpression("P ?/b P ?/c P ?/d COM /b COM /c COM /d")), qPrintable(plain));
+        tests::Moment waiting = std::ranges::max(captionsOf(*courseLessonOf("06-one-queue-each.lab")), {},
+                                                 [](const tests::Moment& one) { return one.cluster.packets.size(); });
+        const auto shownFromOutlet = [&waiting] {
+            const StageScene scene = sceneOf(ViewKind::Writes, waiting, kPhoneSize);
+            std::map<std::pair<int, double>, std::uint64_t> cells;
+            for (const ShapeGroup* cell : thingsOf(scene, HitKind::Packet))
+                if (cell->queue != 0 && !cell->shapes.empty())
+                    cells[{qRound(cell->bounds.top()), cell->bounds.left()}] = cell->target.sequence;
+            std::vector<std::uint64_t> numbers;
+            for (const auto& [place, number] : cells) numbers.push_back(number);
+            return numbers;
+        };
+        const std::vector<std::uint64_t> plain = shownFromOutlet();
+        QCOMPARE(plain.size(), 6U);
+        QVERIFY(std::ranges::is_sorted(plain));
+        // With their zxids, the messages are wider, and those at the end of the queue may be only counted.
         waiting.options.details = {};
-        const QString full = textOf(sceneOf(ViewKind::Writes, waiting, kPhoneSize));
-        // Outside a lesson, three messages must show. Whether the fourth fits depends on the system's text widths.
-        QVERIFY2(full.contains(QRegularExpression("P ?1.3 P ?1.4 P ?1.5 (COM 1.3|3 more)")), qPrintable(full));
+        const std::vector<std::uint64_t> full = shownFromOutlet();
+        QVERIFY(full.size() >= 3 && std::ranges::equal(full | std::views::take(3), plain | std::views::take(3)));
     }
 };
 

@@ -95,32 +95,18 @@ class TestEverySentence : public QObject {
         return !isBadge && !isQuestion;
     }
 
-    std::vector<Lab> m_otherRuns;
-    std::map<ClauseId, std::map<Role, bool>> m_hasFailed;
-
-private slots:
-    void initTestCase() {
-        for (const char* lines : {"C1-C3 connect; run 1s", "C1-C3 connect; run 1s; crash all; run 1s",
-                                  "servers 5; set readonlymode.enabled yes; start all; C1-C3 connect"})
-            m_otherRuns.push_back(labAfter(lines));
-        Lab& forgetful = m_otherRuns.emplace_back(labAfter("C1 connect; run 1s; C1 load outstanding 10 total 1000"));
-        forgetful.keepNewest(1);
-        while (forgetful.stepInput(sec(10))) continue;
-    }
-
-    void isSaidAndTrue_data() {
-        QTest::addColumn<QStringList>("ids");
-        QTest::addColumn<QString>("lines");
+    /// Each run has the ids that it must say, and its lines.
+    static QList<std::pair<QStringList, QString>> sentenceRuns() {
         static const QRegularExpression block(R"(^(\w[\w\s]*):\n((?: .*\n)+))", QRegularExpression::MultilineOption);
-        const QString runs = sourceTextOf("tests/engine/teaching/explain/sentence_runs.txt");
-        for (const QRegularExpressionMatch& run : block.globalMatch(runs)) {
-            const QStringList ids = run.captured(1).simplified().split(' ');
-            QTest::newRow(qPrintable(ids.first())) << ids << run.captured(2).simplified();
-        }
+        const QString text = sourceTextOf("tests/engine/teaching/explain/sentence_runs.txt");
+        QList<std::pair<QStringList, QString>> runs;
+        for (const QRegularExpressionMatch& run : block.globalMatch(text))
+            runs.append({run.captured(1).simplified().split(' '), run.captured(2).simplified()});
+        return runs;
     }
-    void isSaidAndTrue() {
-        QFETCH(QStringList, ids);
-        QFETCH(QString, lines);
+
+    QSet<QString> saidBy(const QStringList& ids, QString lines) {
+        m_audited.insert(lines);
         QSet<QString> said;
         ExplanationAudit audit = auditInto(said);
         if (!lines.startsWith("servers")) lines.prepend("servers 3; <ready>; ");
@@ -137,21 +123,51 @@ private slots:
                 audit.read(run.own, subjectNamed(mark == "ensemble" ? "" : mark.c_str()), ids.first());
         });
         audit.verify();
+        return said;
+    }
+
+    QSet<QString> saidByLongRun() {
+        QSet<QString> said;
+        ExplanationAudit audit = auditInto(said);
+        audit.read(m_otherRuns.back(), subjectNamed("S5"), "a long run");
+        audit.verify();
+        return said;
+    }
+
+    QSet<QString> m_audited;
+    std::vector<Lab> m_otherRuns;
+    std::map<ClauseId, std::map<Role, bool>> m_hasFailed;
+
+private slots:
+    void initTestCase() {
+        for (const char* lines : {"C1-C3 connect; run 1s", "C1-C3 connect; run 1s; crash all; run 1s",
+                                  "servers 5; set readonlymode.enabled yes; start all; C1-C3 connect"})
+            m_otherRuns.push_back(labAfter(lines));
+        Lab& forgetful = m_otherRuns.emplace_back(labAfter("C1 connect; run 1s; C1 load outstanding 10 total 1000"));
+        forgetful.keepNewest(1);
+        while (forgetful.stepInput(sec(10))) continue;
+    }
+
+    void isSaidAndTrue_data() {
+        QTest::addColumn<QStringList>("ids");
+        QTest::addColumn<QString>("lines");
+        for (const auto& [ids, lines] : sentenceRuns()) QTest::newRow(qPrintable(ids.first())) << ids << lines;
+    }
+    void isSaidAndTrue() {
+        QFETCH(QStringList, ids);
+        QFETCH(QString, lines);
+        const QSet<QString> said = saidBy(ids, lines);
         ids.removeIf([&said](const QString& id) { return said.contains(id); });
         QVERIFY2(ids.isEmpty(), qPrintable("not said: " + ids.join(' ')));
     }
 
     // No script can make a run forget its events.
-    void aLongRunSaysWhatItHasForgotten() {
-        QSet<QString> said;
-        ExplanationAudit audit = auditInto(said);
-        audit.read(m_otherRuns.back(), subjectNamed("S5"), "a long run");
-        audit.verify();
-        QVERIFY(said.contains("Forgotten"));
-    }
+    void aLongRunSaysWhatItHasForgotten() { QVERIFY(saidByLongRun().contains("Forgotten")); }
 
-    // This must come after the runs.
     void hasACheckThatCanFail() {
+        for (const auto& [ids, lines] : sentenceRuns())
+            if (!m_audited.contains(lines)) saidBy(ids, lines);
+        saidByLongRun();
         QStringList unsaid, irrefutable;
         for (int i = 0; i < static_cast<int>(ClauseId::Count_); ++i) {
             const auto id = static_cast<ClauseId>(i);

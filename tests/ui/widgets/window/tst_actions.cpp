@@ -18,6 +18,7 @@ using namespace zab;
 class TestActions : public ControlsFixture {
     Q_OBJECT
 
+    /// Comments are left out, because they test nothing.
     static QString testSources() {
         QString all;
         QDirIterator files(ZAB_SOURCE_DIR "/tests/ui/widgets", {"tst_*.cpp"}, QDir::Files,
@@ -26,7 +27,7 @@ class TestActions : public ControlsFixture {
             QFile file(files.next());
             if (file.open(QIODevice::ReadOnly)) all += QString::fromUtf8(file.readAll());
         }
-        return all;
+        return all.remove(QRegularExpression(R"((^|\s)//.*$)", QRegularExpression::MultilineOption));
     }
     QListWidget& kinds() const { return control<QListWidget>("What to export"); }
     void clickKind(const QString& name) {
