@@ -6,6 +6,8 @@
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 
+#include <set>
+
 namespace zab {
 namespace {
 
@@ -36,6 +38,20 @@ bool stillMatters(const PropertyView& property, const ViewInput& in) {
     return property.violated >= in.cluster.experiment.first;
 }
 
+/// The specifications tell some properties apart whose violations are one fact to a class.
+Property factOf(Property property) {
+    using enum Property;
+    switch (property) {
+        case Leadership2: return Leadership1;
+        case Agreement:
+        case TotalOrder:
+        case ProcessConsistency: return PrefixConsistency;
+        case PrimaryIntegrity:
+        case MonotonicRead: return LeaderLogCompleteness;
+        default: return property;
+    }
+}
+
 /// The first rule and the first violation lead, because either is misread without the other.
 std::vector<Alert> alertsOf(const ViewInput& in) {
     // The rules and the ensemble's guarantees are named in terms that come late on the path.
@@ -50,9 +66,10 @@ std::vector<Alert> alertsOf(const ViewInput& in) {
     std::vector<PropertyView> violated = in.cluster.properties;
     std::erase_if(violated, [&in](const PropertyView& property) { return !stillMatters(property, in); });
     std::ranges::stable_sort(violated, {}, &PropertyView::violated);
+    std::set<Property> told;
     for (const PropertyView& entry : violated) {
         const std::optional<Property> property = propertyByName(entry.id);
-        if (!property) continue;
+        if (!property || !told.insert(factOf(*property)).second) continue;
         const bool isUnnamed = isForNewcomer && propertyGroup(*property) == PropertyGroup::Ensemble;
         const QString text = isUnnamed ? ViewText::tr("A guarantee is violated.") : violationText(*property);
         if (isUnnamed && std::ranges::count(alerts, text, &Alert::text) > 0) continue;

@@ -22,4 +22,17 @@ std::vector<std::vector<ServerId>> networkSides(const ClusterView& cluster) {
     return sides;
 }
 
+std::vector<HealLink> linksAcrossBorder(const ClusterView& cluster, ServerId one, ServerId other) {
+    std::map<ServerId, std::size_t> sideOf;
+    for (std::size_t i = 0; const std::vector<ServerId>& side : networkSides(cluster)) {
+        for (const ServerId server : side) sideOf[server] = i;
+        ++i;
+    }
+    std::vector<HealLink> links;
+    for (const LinkView& link : cluster.links)
+        if (std::minmax(sideOf[link.a], sideOf[link.b]) == std::minmax(sideOf[one], sideOf[other]))
+            links.push_back({link.a, link.b});
+    return links;
+}
+
 }  // namespace zab

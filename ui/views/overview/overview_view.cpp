@@ -71,11 +71,15 @@ void drawDivider(Canvas& canvas, const ViewInput& in, const SidePlace& before, c
     canvas.line({line.p1(), line.p2()}, canvas.color(Ink::Down), Edge::Dashed);
     if (gap < 2 * kButtonRadius) return;
     const QString key = keyOf("heal", first);
-    const HitTarget button{.kind = HitKind::Button, .path = key.toStdString()};
+    const HitTarget button{
+        .kind = HitKind::Button, .server = before.servers.front(), .other = side.servers.front(), .path = kHealBorder};
+    const bool isOnlyBorder = before.servers.size() + side.servers.size() == in.cluster.servers.size();
+    if (!isOnlyBorder && in.options.attempt && !in.options.attempt->allows(HealLink{button.server, button.other}))
+        return;
     canvas.begin(key, in.options.powerButtons ? button : HitTarget(),
                  centeredAt(line.center(), QSizeF(2, 2) * kButtonRadius));
-    canvas.describe(ViewText::tr("Heal the partition"));
-    canvas.onClick(HealAll{});
+    canvas.describe(isOnlyBorder ? ViewText::tr("Heal the partition") : ViewText::tr("Join these two sides"));
+    if (isOnlyBorder) canvas.onClick(HealAll{});
     const QColor red = canvas.color(Ink::DownText);
     canvas.circle(line.center(), kButtonRadius, {canvas.color(Ink::Surface), red, red});
     canvas.icon(line.center(), 1.1, "scissors", red);

@@ -255,8 +255,9 @@ double drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& serv
     }
     if (canvas.widthOf(words, type) > line.width()) type.size = TextSize::Small;
     // With one znode on the cards, its value tells more than its name.
-    if (znode && !isOpen && in.options.paths.size() == 1 && canvas.widthOf(words, type) > line.width())
-        words = holdingWord("…", znode->data);
+    if (znode && !isOpen && in.options.paths.size() == 1 && !znode->data.empty())
+        for (const QString& shorter : {holdingWord("…", znode->data), quotedData(znode->data, 24)})
+            if (canvas.widthOf(words, type) > line.width()) words = shorter;
     const double width = std::min(line.width(), canvas.widthOf(words, type) + 0.1);
     canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
                  {line.left() - 0.15, line.top(), width + 0.3, line.height()});
