@@ -20,10 +20,6 @@
         <translation>“%1”既不是内置作业（%2），也不是含有 assignment.json 的文件夹。</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; must be JSON of this form: %2</source>
-        <translation>“%1”必须是这种形式的 JSON：%2</translation>
-    </message>
-    <message>
         <source>The assignment &apos;%1&apos; has no %2.</source>
         <translation>作业“%1”缺少 %2。</translation>
     </message>
@@ -214,6 +210,10 @@
     <message>
         <source>Python does not know the encoding &apos;%1&apos;.</source>
         <translation>Python 不认识编码“%1”。</translation>
+    </message>
+    <message>
+        <source>In &apos;%1&apos;, the key &quot;%2&quot; must have a value such as &quot;%3&quot;.</source>
+        <translation>在“%1”中，键“%2”必须有一个值，例如“%3”。</translation>
     </message>
 </context>
 <context>
@@ -5550,6 +5550,14 @@
         <source>a stop with options or a note names a question that its branch does not have</source>
         <translation>某个带有选项或备注的环节所指的问题，在它的分支中并不存在</translation>
     </message>
+    <message>
+        <source>this zoo.cfg has no settings</source>
+        <translation>这个 zoo.cfg 中没有任何配置项</translation>
+    </message>
+    <message>
+        <source>A share code has at most %1 characters, and this one has more.</source>
+        <translation>分享码最多有 %1 个字符，这一个超出了。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6117,10 +6125,6 @@
     <message>
         <source>WebM export requires ffmpeg, which is not installed. GIF export works without it.</source>
         <translation>生成 WebM 视频需要 ffmpeg，但它没有安装。GIF 不需要其他程序。</translation>
-    </message>
-    <message>
-        <source>There is not enough space in the temporary folder for the video frames.</source>
-        <translation>临时文件夹里放不下视频的画面。</translation>
     </message>
     <message>
         <source>ffmpeg could not create the video: %1</source>
@@ -26663,10 +26667,6 @@ Screenshots: %1, saved in %2</source>
         <translation>关闭详情并取消选择，或退出演示</translation>
     </message>
     <message>
-        <source>Text size</source>
-        <translation>文字大小</translation>
-    </message>
-    <message>
         <source>Larger text</source>
         <translation>放大文字</translation>
     </message>
@@ -26677,22 +26677,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Normal text size</source>
         <translation>默认文字大小</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>Match system</source>
-        <translation>跟随系统</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>浅色</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>深色</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -27060,10 +27044,6 @@ Screenshots: %1, saved in %2</source>
         <translation>同时显示本课省略的细节和控件</translation>
     </message>
     <message>
-        <source>Getting started</source>
-        <translation>入门</translation>
-    </message>
-    <message>
         <source>%1 connected as the administrator just for the reconfig.</source>
         <translation>%1 以管理员身份连接，仅用于执行 reconfig。</translation>
     </message>
@@ -27228,10 +27208,6 @@ Screenshots: %1, saved in %2</source>
         <translation>讲这份笔记</translation>
     </message>
     <message>
-        <source>The whole study note</source>
-        <translation>整份学习笔记</translation>
-    </message>
-    <message>
         <source>Next leads through each claim, its run, and its verdict</source>
         <translation>一直单击“下一步”，即可依次查看每条说法及其演示和结论</translation>
     </message>
@@ -27274,10 +27250,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Retry missed questions</source>
         <translation>重做答错的问题</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重做</translation>
     </message>
     <message>
         <source>Opens the details, the timeline, the plots, the console, and more</source>
@@ -27362,6 +27334,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Draws the history of the calls, and says whether it is linearizable</source>
         <translation>画出客户端的调用记录，并判定是否线性一致</translation>
+    </message>
+    <message>
+        <source>Crash a client</source>
+        <translation>让客户端崩溃</translation>
+    </message>
+    <message>
+        <source>Freeze or thaw a client</source>
+        <translation>冻结或解冻客户端</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>高级</translation>
+    </message>
+    <message>
+        <source>System theme</source>
+        <translation>跟随系统主题</translation>
+    </message>
+    <message>
+        <source>Light theme</source>
+        <translation>浅色主题</translation>
+    </message>
+    <message>
+        <source>Dark theme</source>
+        <translation>深色主题</translation>
+    </message>
+    <message>
+        <source>Shows ZabLab in English</source>
+        <translation>用英文显示 ZabLab</translation>
+    </message>
+    <message>
+        <source>Shows ZabLab in Chinese</source>
+        <translation>用中文显示 ZabLab</translation>
     </message>
 </context>
 <context>
@@ -36148,6 +36152,10 @@ Screenshots: %1, saved in %2</source>
         <source>beaten</source>
         <translation>已落败</translation>
     </message>
+    <message>
+        <source>Join these two sides</source>
+        <translation>连通这两侧</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -38959,8 +38967,8 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
         <translation>%1 · 已固定</translation>
     </message>
     <message>
-        <source>To start a branch, go back and do something else, or crash a server during a lesson.</source>
-        <translation>要新建分支，请后退并改做别的操作，或在课程中让一台服务器崩溃。</translation>
+        <source>To start a branch, go back to before an action and do something else, or crash a server during a lesson.</source>
+        <translation>要新建分支，请后退到某个操作之前并改做别的操作，或在课程中让一台服务器崩溃。</translation>
     </message>
 </context>
 <context>
@@ -40452,6 +40460,10 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
         <source>Cut off together with its clients</source>
         <translation>连同它的客户端一起隔离</translation>
     </message>
+    <message>
+        <source>No client is running.</source>
+        <translation>没有正在运行的客户端。</translation>
+    </message>
 </context>
 <context>
     <name>zab::FindingModel</name>
@@ -40712,8 +40724,8 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
         <translation>打开这次运行，停在答案揭晓之前（Enter）</translation>
     </message>
     <message>
-        <source>In other words, a popular study note says this. Is it right?</source>
-        <translation>一份流传很广的学习笔记表达了这个意思。对吗？</translation>
+        <source>In other words, the study note says this. Is it right?</source>
+        <translation>这份学习笔记表达了这个意思。对吗？</translation>
     </message>
     <message>
         <source>interview</source>
@@ -40786,6 +40798,10 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The whole study note</source>
+        <translation>整份学习笔记</translation>
     </message>
 </context>
 <context>
@@ -41005,6 +41021,10 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
     <message>
         <source>Sections</source>
         <translation>章节</translation>
+    </message>
+    <message>
+        <source>%1, 1 story</source>
+        <translation>%1，1 个故事</translation>
     </message>
 </context>
 <context>

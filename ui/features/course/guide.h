@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The study guide: the claims of a popular study note, and the questions that people ask about ZooKeeper. Each entry
+// The study guide: the claims of a Chinese study note, and the questions that people ask about ZooKeeper. Each entry
 // has its answer, and the moment of a run that shows it.
 #pragma once
 

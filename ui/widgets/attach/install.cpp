@@ -59,7 +59,7 @@ void installAttach(Shell& shell) {
         {.id = "attach",
          .label = QT_TRANSLATE_NOOP("Shell", "Attach…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Watches a running ZooKeeper ensemble, and never writes a znode"),
-         .menu = {"file", 15}},
+         .menu = {"advanced", 10}},
         [&shell, attachment] {
             askForHosts(shell, [attachment](const real::live::Hosts& hosts) {
                 const auto attach = [attachment, hosts] { attachment->attach(hosts); };
@@ -76,7 +76,7 @@ void installAttach(Shell& shell) {
     shell.actions.add({.id = "attach.save",
                        .label = QT_TRANSLATE_NOOP("Shell", "Save what was seen…"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Saves what was seen of a live ensemble, to replay it later"),
-                       .menu = {"file", 17},
+                       .menu = {"advanced", 11},
                        .button = {ButtonPlace::Bar::Strip, 36, {}, [attachment] { return attachment->isShown(); }},
                        .isEnabled = [attachment] { return attachment->hasSeen(); }},
                       [attachment] { attachment->saveByDialog(); });

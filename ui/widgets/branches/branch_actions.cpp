@@ -67,20 +67,14 @@ void BranchActions::addWays() {
     actions.add({.id = "branch.last",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back to your last branch"),
                  .keys = "Shift+L",
-                 .menu = {"branches", 2},
+                 .menu = unlisted("branches", 2),
                  .isEnabled = [isInLesson, hasBranches] { return isInLesson() && hasBranches(); }},
                 [this] { showAlone(lastOwn()); });
-    actions.addMenu({"branches.all",
-                     QT_TRANSLATE_NOOP("Shell", "Go to branch"),
-                     {"branches", 3},
-                     [this] { return entries(false); },
-                     hasBranches});
-    actions.addMenu({"branches.before",
-                     QT_TRANSLATE_NOOP("Shell", "Go back to before an action"),
-                     {"branches", 4},
-                     [this] { return actionEntries(); },
-                     [this] { return !m_shell.progress().branch.deeds.empty(); },
-                     false});
+    actions.addMenu({"branches.all", QT_TRANSLATE_NOOP("Shell", "Go to branch"), unlisted("branches", 3),
+                     [this] { return entries(false); }, hasBranches});
+    actions.addMenu({"branches.before", QT_TRANSLATE_NOOP("Shell", "Go back to before an action"),
+                     unlisted("branches", 4), [this] { return actionEntries(); },
+                     [this] { return !m_shell.progress().branch.deeds.empty(); }, false});
     actions.add({.id = "branch.pin",
                  .label =
                      [this] {
@@ -94,7 +88,7 @@ void BranchActions::addWays() {
                 [this] { pinOrRename(); });
     actions.add({.id = "branch.delete",
                  .label = QT_TRANSLATE_NOOP("Shell", "Delete this branch"),
-                 .menu = {"branches", 11},
+                 .menu = unlisted("branches", 11),
                  .isEnabled = hasOne},
                 [this] { prune(subject()); });
 }
@@ -130,14 +124,11 @@ void BranchActions::addComparing() {
     actions.add({.id = "branch.nextAsB",
                  .label = QT_TRANSLATE_NOOP("Shell", "Compare with the next branch"),
                  .keys = "N",
-                 .menu = {"branches", 21},
+                 .menu = unlisted("branches", 21),
                  .isEnabled = hasAnyChild},
                 [this] { showNextAsB(); });
-    actions.addMenu({"branches.asB",
-                     QT_TRANSLATE_NOOP("Shell", "Compare with"),
-                     {"branches", 22},
-                     [this] { return entries(true); },
-                     hasAnyChild});
+    actions.addMenu({"branches.asB", QT_TRANSLATE_NOOP("Shell", "Compare with"), unlisted("branches", 22),
+                     [this] { return entries(true); }, hasAnyChild});
 }
 
 void BranchActions::follow() {

@@ -6,6 +6,8 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/branches/branch_actions.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/words/text/branch_words.h"
 
 #include <QCoreApplication>
@@ -91,7 +93,7 @@ private:
 
 }  // namespace
 
-BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions, QWidget* lecture)
+BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions, Actions& menus, QWidget* lecture)
     : m_bench(bench), m_actions(actions), m_tree(new QTreeWidget), m_hint(new QLabel) {
     m_tree->setHeaderHidden(true);
     m_tree->setIndentation(0);
@@ -108,6 +110,15 @@ BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions, QWi
     auto* branches = new QVBoxLayout;
     branches->addWidget(m_tree, 1);
     branches->addWidget(m_hint);
+    auto* buttons = new QHBoxLayout;
+    for (const char* menu : {"branches.vary", "branches.before"}) {
+        auto* button = new FrameButton(*menus.menu(menu).menuAction());
+        button->setPopupMode(QToolButton::InstantPopup);
+        button->setProperty("plain", true);
+        buttons->addWidget(button);
+    }
+    buttons->addStretch();
+    branches->addLayout(buttons);
     auto* row = new QHBoxLayout;
     row->addWidget(lecture, 2);
     row->addLayout(branches, 1);
@@ -148,9 +159,10 @@ void BranchesPanel::showRows() {
     m_tree->expandAll();
     m_tree->scrollToItem(m_tree->currentItem());
     m_tree->setAccessibleName(tr("Branches"));
-    m_hint->setText(m_branches.size() > 1
-                        ? tr("Click a branch to compare it. Right-click to open, rename, or delete it.")
-                        : tr("To start a branch, go back and do something else, or crash a server during a lesson."));
+    m_hint->setText(
+        m_branches.size() > 1
+            ? tr("Click a branch to compare it. Right-click to open, rename, or delete it.")
+            : tr("To start a branch, go back to before an action and do something else, or crash a server during a lesson."));
 }
 
 void BranchesPanel::addBranchesOf(int parent, QTreeWidgetItem& row) {

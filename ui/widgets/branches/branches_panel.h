@@ -12,6 +12,7 @@ class QTreeWidgetItem;
 
 namespace zab {
 
+class Actions;
 class BranchActions;
 
 class BranchesPanel : public Card {
@@ -19,7 +20,7 @@ class BranchesPanel : public Card {
 
 public:
     /// `lecture` is shown beside the branches.
-    BranchesPanel(const Workbench& bench, BranchActions& actions, QWidget* lecture);
+    BranchesPanel(const Workbench& bench, BranchActions& actions, Actions& menus, QWidget* lecture);
 
 protected:
     void retranslate() final { showRows(); }

@@ -74,7 +74,7 @@ void addComparison(Shell& shell) {
     Actions& actions = shell.actions;
     LabClient& client = shell.bench.client;
     const Predicate compares = [&shell] { return shell.progress().comparison.has_value(); };
-    actions.addMenu({"compare", QT_TRANSLATE_NOOP("Shell", "While comparing"), {"branches", 23}, {}, compares});
+    actions.addMenu({"compare", QT_TRANSLATE_NOOP("Shell", "While comparing"), unlisted("branches", 23), {}, compares});
     actions.add({.id = "compare.next",
                  .label = QT_TRANSLATE_NOOP("Shell", "Next difference"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Plays both branches until a new difference appears"),
@@ -115,10 +115,9 @@ void installBranches(Shell& shell) {
                     .title = QT_TRANSLATE_NOOP("Shell", "Branches"),
                     .rank = 6,
                     .keys = "Alt+K",
-                    .widget = new BranchesPanel(shell.bench, *branches, new LectureList(shell))});
-    shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), {"branches", 30}, [&shell] {
-                               return variationEntries(shell);
-                           }});
+                    .widget = new BranchesPanel(shell.bench, *branches, shell.actions, new LectureList(shell))});
+    shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), unlisted("branches", 30),
+                           [&shell] { return variationEntries(shell); }});
     addComparison(shell);
 }
 

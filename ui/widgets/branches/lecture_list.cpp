@@ -113,7 +113,7 @@ void LectureList::addActions() {
          .tip = QT_TRANSLATE_NOOP("Shell", "Puts built-in lessons, or claims of the study note, into your lecture"),
          .menu = {"lecture", 11}},
         [this] { addBuiltIns(); });
-    actions.addMenu({"lecture.edits", QT_TRANSLATE_NOOP("Shell", "Edit, move, or delete"), {"lecture", 20}});
+    actions.addMenu({"lecture.edits", QT_TRANSLATE_NOOP("Shell", "Edit, move, or delete"), unlisted("lecture", 20)});
     const auto add = [&actions](const char* id, Text label, int rank, Predicate isEnabled, std::function<void()> run) {
         actions.add(
             {.id = id, .label = std::move(label), .menu = {"lecture.edits", rank}, .isEnabled = std::move(isEnabled)},
@@ -190,7 +190,7 @@ void LectureList::changeEvent(QEvent* event) {
 
 std::optional<std::size_t> LectureList::currentRow() const {
     const QListWidgetItem* item = m_list->selectedItems().value(0);
-    if (m_list->isVisible() && item) return static_cast<std::size_t>(m_list->row(item));
+    if (m_shell.isShown("future") && item) return static_cast<std::size_t>(m_list->row(item));
     return m_shell.part<LectureLead>().shownIndex();
 }
 

@@ -12,12 +12,14 @@
 namespace zab {
 
 ChallengeMenu::ChallengeMenu(Shell& shell) : QObject(&shell), m_shell(shell) {
-    shell.actions.addMenu(
-        {"challenges", QT_TRANSLATE_NOOP("Shell", "Challenges"), {"simulate", 90}, [this] { return entries(); }});
-    shell.actions.add({.id = "challenge.continue", .label = QT_TRANSLATE_NOOP("Shell", "Play a challenge")}, [this] {
-        if (m_shown && !m_wasWon) m_shell.mode.set(&WindowState::isHome, false);
-        else openAfter(0);
-    });
+    shell.actions.addMenu({"challenges", QT_TRANSLATE_NOOP("Shell", "Challenges"), unlisted("simulate", 90),
+                           [this] { return entries(); }});
+    shell.actions.add(
+        {.id = "challenge.continue", .label = QT_TRANSLATE_NOOP("Shell", "Play a challenge"), .menu = {"lessons", 33}},
+        [this] {
+            if (m_shown && !m_wasWon) m_shell.mode.set(&WindowState::isHome, false);
+            else openAfter(0);
+        });
     shell.actions.add(
         {.id = "challenge.next", .label = QT_TRANSLATE_NOOP("Shell", "Next challenge"), .menu = {"challenges", 1}},
         [this] { openAfter(m_shipped ? m_shipped->number : 0); });

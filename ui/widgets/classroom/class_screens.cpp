@@ -75,7 +75,7 @@ void ClassScreens::addActions() {
     actions.add({.id = "presenter.swap",
                  .label = QT_TRANSLATE_NOOP("Shell", "Swap screens"),
                  .keys = "Shift+F7",
-                 .menu = {"tools", 2},
+                 .menu = unlisted("tools", 2),
                  .isEnabled = [this] { return m_window && m_plan.kind == OtherScreen; }},
                 [this] { chooseAndStore({OtherScreen, m_plan.ofLecturer.name}); });
     if constexpr (platform::kIsBrowser) return;

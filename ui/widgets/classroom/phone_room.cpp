@@ -35,11 +35,13 @@ PhoneRoom::PhoneRoom(Shell& shell)
         {});
     m_switch->setCheckable(true);
     connect(m_switch, &QAction::toggled, this, [this](bool on) { on ? askForAddress() : stop(); });
-    m_showCode = shell.actions.add(
-        {.id = "phones.code", .label = QT_TRANSLATE_NOOP("Shell", "Show QR code"), .keys = "Q", .menu = {"tools", 4}},
-        [this] {
-            if (m_cover) m_cover->setCovering(m_cover->isHidden());
-        });
+    m_showCode = shell.actions.add({.id = "phones.code",
+                                    .label = QT_TRANSLATE_NOOP("Shell", "Show QR code"),
+                                    .keys = "Q",
+                                    .menu = unlisted("tools", 4)},
+                                   [this] {
+                                       if (m_cover) m_cover->setCovering(m_cover->isHidden());
+                                   });
     m_showCode->setEnabled(false);
     m_grabTimer.setSingleShot(true);
     connect(&m_grabTimer, &QTimer::timeout, this, &PhoneRoom::grab);

@@ -73,7 +73,7 @@ QString guideEntryHtml(const GuideEntry& entry, bool isOpen, bool isForClass, co
     if (isOpen && !entry.grade)
         return html + paragraph(GuidePage::tr("Answer it aloud, as in an interview. Then compare."), soft, "%1");
     if (isOpen) {
-        html += paragraph(GuidePage::tr("In other words, a popular study note says this. Is it right?"), plain, "%1");
+        html += paragraph(GuidePage::tr("In other words, the study note says this. Is it right?"), plain, "%1");
         if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry); said && !isForClass)
             html += paragraph(GuidePage::tr("This claim has changed since you answered “%1”.").arg(truthWord(*said)),
                               plain, "%1");

@@ -16,16 +16,18 @@ void addTeachingOfNote(Shell& shell) {
             entries.push_back(
                 {GuidePage::tr("%1 (%2)").arg(title).arg(list.stops.size()), [&course, list] { course.begin(list); }});
         };
+        add(GuidePage::tr("The whole study note"), courseOfNote({}));
         add(GuidePage::tr("Claims that need correcting"), courseOfFaultyClaims());
         for (const GuideTopic section : sectionsOfNote()) add(guideTopicTitle(section), courseOfNote(section));
         return entries;
     };
-    shell.actions.addMenu({"guide.teach", QT_TRANSLATE_NOOP("Shell", "Teach the note"), {"lessons", 40}, lists});
+    shell.actions.addMenu(
+        {"guide.teach", QT_TRANSLATE_NOOP("Shell", "Teach the note"), unlisted("lessons", 20), lists});
     shell.actions.add({.id = "guide.note",
-                       .label = QT_TRANSLATE_NOOP("Shell", "The whole study note"),
+                       .label = QT_TRANSLATE_NOOP("Shell", "Teach the note"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Next leads through each claim, its run, and its verdict"),
                        .keys = "Shift+F4",
-                       .menu = {"guide.teach"}},
+                       .menu = {"lessons", 20}},
                       [&course] { course.begin(courseOfNote({})); });
 }
 
@@ -41,7 +43,7 @@ void installGuide(Shell& shell) {
          .tip = QT_TRANSLATE_NOOP(
              "Shell", "Claims from a study note and questions from interviews, each checked in a simulation"),
          .keys = "F4",
-         .menu = {"lessons", 40}},
+         .menu = {"lessons", 22}},
         [page] { page->open(); });
     shell.actions.add(
         {.id = "guide.corrections",
@@ -53,10 +55,9 @@ void installGuide(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "Prepare for an interview"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Asks the core interview questions, and hides each answer until you ask")},
         [page] { page->openList(GuidePage::Listed::CoreQuestions); });
-    shell.actions.add({.id = "guide.retry",
-                       .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims"),
-                       .menu = {"problems.retry", 1}},
-                      [page] { page->retryMissedClaims(); });
+    shell.actions.add(
+        {.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims"), .menu = {"problems", 2}},
+        [page] { page->retryMissedClaims(); });
 }
 
 }  // namespace zab

@@ -87,9 +87,8 @@ void installHelp(Shell& shell) {
                  .keys = "F3",
                  .menu = {"help", 10}},
                 [&shell] { openManual(shell, kManualReference); });
-    actions.add(
-        {.id = "help.real", .label = QT_TRANSLATE_NOOP("Shell", "Try a real ZooKeeper"), .menu = {"lessons.start", 30}},
-        [&shell] { openManual(shell, "real-zookeeper.md"); });
+    actions.add({.id = "help.real", .label = QT_TRANSLATE_NOOP("Shell", "Try a real ZooKeeper"), .menu = {"help", 10}},
+                [&shell] { openManual(shell, "real-zookeeper.md"); });
     actions.add({.id = "help.legend",
                  .label = QT_TRANSLATE_NOOP("Shell", "Legend"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "What the colors and symbols mean"),

@@ -17,11 +17,28 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QRegularExpression>
+#include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+/// A command's own name comes last in its path, so a long one loses its beginning.
+class ResultDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
+        QStyledItemDelegate::initStyleOption(option, index);
+        if (option->text.contains(u'›')) option->textElideMode = Qt::ElideLeft;
+    }
+};
+
+}  // namespace
 
 SearchDialog::SearchDialog(Shell& shell)
     : QDialog(&shell.window),
@@ -59,6 +76,7 @@ void SearchDialog::build() {
     m_input->setMaxLength(200);
     m_input->installEventFilter(this);
     m_list->setAccessibleName(tr("Search results"));
+    m_list->setItemDelegate(new ResultDelegate(m_list));
     m_list->setColumnCount(3);
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -169,7 +187,19 @@ void SearchDialog::search() {
     listTerm(typed);
     std::vector<const Entry*> byText;
     std::set<const Entry*> listed;
+    // Whoever types an order, such as "create a znode", wants it carried out rather than a lesson about it.
+    static const QRegularExpression order(QStringLiteral("^(\\w+) (an?|the) "),
+                                          QRegularExpression::CaseInsensitiveOption);
+    const QString verb = order.match(typed).captured(1);
     for (const Entry& entry : m_entries) {
+        const QString label = entry.text.section(QStringLiteral(" › "), -1);
+        if (entry.kind != tr("Action") || !entry.take || verb.isEmpty()) continue;
+        if (!label.startsWith(verb, Qt::CaseInsensitive) || !words.areIn(label + u'\n' + entry.more)) continue;
+        list(entry, true);
+        listed.insert(&entry);
+    }
+    for (const Entry& entry : m_entries) {
+        if (listed.contains(&entry)) continue;
         const QString name = QStringList{entry.kind, entry.text, entry.key}.join(QLatin1Char('\n'));
         const bool byName = words.empty() ? entry.kind == tr("Lesson") : words.areIn(name);
         if (!byName && (words.empty() || !words.areIn(name + QLatin1Char('\n') + entry.more))) continue;

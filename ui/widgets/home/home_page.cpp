@@ -80,7 +80,6 @@ HomePage::HomePage(Shell& shell)
     column->setSpacing(14);
     column->addLayout(makeHead());
     column->addLayout(top, 7);
-    column->addSpacing(4);
     column->addLayout(makeLessonsHead());
     column->addLayout(m_topicGrid, 4);
     setWidget(content);
@@ -190,9 +189,20 @@ QLayout* HomePage::makeLessonsHead() {
     row->addWidget(m_lessonsTitle);
     row->addWidget(m_done);
     row->addStretch();
-    row->addWidget(m_studies);
-    m_stackedOnPhones.push_back(row);
-    return row;
+    auto* lists = new QHBoxLayout;
+    for (const char* menu : {"plans", "problems", "scenarios"}) {
+        auto* list = new FrameButton(*m_shell.actions.menu(menu).menuAction());
+        list->setObjectName(QLatin1String(menu));
+        list->setPopupMode(QToolButton::InstantPopup);
+        lists->addWidget(list);
+    }
+    lists->addWidget(m_studies);
+    lists->addStretch();
+    m_stackedOnPhones.insert(m_stackedOnPhones.end(), {row, lists});
+    m_lessonsHead = new QHBoxLayout;
+    m_lessonsHead->addLayout(row, 1);
+    m_lessonsHead->addLayout(lists);
+    return m_lessonsHead;
 }
 
 void HomePage::makeTopics() {
@@ -241,16 +251,19 @@ void HomePage::arrange() {
 void HomePage::stack(int em) {
     const WindowLayout& window = m_shell.mode.layout();
     const auto direction = [](bool stacks) { return stacks ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight; };
-    const bool isStacked = window.isUpright || window.isSmall;
+    constexpr int kEmsForTwoColumns = 60, kEmsForLessonsHead = 72;
+    const bool isStacked =
+        window.isUpright || window.isSmall || m_shell.mode.state().size.width() < kEmsForTwoColumns * em;
     m_stackedUpright->setDirection(direction(isStacked));
+    m_lessonsHead->setDirection(direction(isStacked || m_shell.mode.state().size.width() < kEmsForLessonsHead * em));
     for (QBoxLayout* row : m_stackedOnPhones) row->setDirection(direction(window.isSmall));
     m_menus->setVisible(window.isSmall);
-    widget()->layout()->setContentsMargins(window.isSmall ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
+    widget()->layout()->setContentsMargins(window.isSmall ? QMargins(10, 10, 10, 16) : QMargins(36, 18, 36, 18));
     m_picture->setMinimumHeight(isStacked ? 15 * em : 0);
     // A column of wrapped texts gives no room to a widget that ignores its height, whatever its minimum is.
     for (QWidget* part : std::initializer_list<QWidget*>{m_picture, m_status})
         part->setSizePolicy(QSizePolicy::Ignored, isStacked ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-    m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isSmall ? 19 * em : 0);
+    m_picture->parentWidget()->setMinimumHeight(isStacked && !window.isSmall ? 19 * em : 0);
     // A newcomer must not have to scroll past the sandbox to find the start.
     auto* holder = isStacked ? static_cast<QBoxLayout*>(widget()->layout()) : m_ways;
     if (holder->indexOf(m_path) < 0) {
@@ -317,7 +330,9 @@ void HomePage::showLessons() {
     for (int topic = 0; HomeCard* card : m_topics) {
         std::vector<Skill> skills = hasPracticed() ? allSkills() : std::vector<Skill>();
         std::erase_if(skills, [topic](Skill one) { return topicOf(one) != topic; });
-        const QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });
+        QString line = doneText([topic](const CourseLesson& l) { return l.topic == topic; });
+        const auto isItsStory = [topic](const CourseLesson& one) { return one.topic == topic && !isOpeningStory(one); };
+        if (std::ranges::any_of(courseStories(), isItsStory)) line = tr("%1, 1 story").arg(line);
         showSkills(*card, courseText(courseTopics()[static_cast<std::size_t>(topic++)]), line, skills);
     }
 }

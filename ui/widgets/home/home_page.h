@@ -61,7 +61,7 @@ private:
              *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
-    QBoxLayout *m_stackedUpright = nullptr, *m_ways = nullptr;
+    QBoxLayout *m_stackedUpright = nullptr, *m_ways = nullptr, *m_lessonsHead = nullptr;
     std::vector<QBoxLayout*> m_stackedOnPhones;
     int m_columns = 0;
     std::shared_ptr<const ClusterView> m_sandboxView;  ///< as it was last shown

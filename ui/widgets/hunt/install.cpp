@@ -39,7 +39,7 @@ void installHunt(Shell& shell) {
              "Shell",
              "Searches for a property violation in many random runs, or in every possible run of a small ensemble"),
          .keys = "Ctrl+Shift+F",
-         .menu = {"tools", 32}},
+         .menu = {"advanced", 21}},
         [&shell] {
             HuntDialog& dialog = huntDialogOf(shell);
             if (!dialog.client().isOn()) {

@@ -24,15 +24,15 @@ QString privateNoteIn(const Bookmark* bookmark) {
 BookmarkActions::BookmarkActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     Actions& actions = shell.actions;
     actions.addMenu(
-        {"bookmarks", QT_TRANSLATE_NOOP("Shell", "Bookmarks"), {"simulate", 31}, [this] { return entries(); }});
+        {"bookmarks", QT_TRANSLATE_NOOP("Shell", "Bookmarks"), unlisted("simulate", 42), [this] { return entries(); }});
     const auto label = [this] {
         return present() && present()->note.empty() ? tr("Remove bookmark") : tr("Add bookmark");
     };
-    actions.add({.id = "bookmark.toggle", .label = label, .keys = "M", .menu = {"bookmarks"}}, [this] { toggle(); });
+    actions.add({.id = "bookmark.toggle", .label = label, .keys = "M", .menu = {"simulate", 40}}, [this] { toggle(); });
     actions.add({.id = "bookmark.note",
                  .label = QT_TRANSLATE_NOOP("Shell", "Add note…"),
                  .keys = "Shift+M",
-                 .menu = {"bookmarks"}},
+                 .menu = {"simulate", 41}},
                 [this] { askForNote(); });
     actions.add({.id = "bookmark.next",
                  .label = QT_TRANSLATE_NOOP("Shell", "Next bookmark"),

@@ -234,7 +234,7 @@ void CaptionBar::refresh() {
     auto* slider = findChild<Scrubber*>();
     const bool hasRoom = !layout.isSmall || !hasOptions || layout.isQuiet;
     slider->setVisible(hasRoom && (m_shell.mode.state().followsLesson || !isOnDetour(m_shell)));
-    slider->setMinimumWidth(layout.isSmall ? 0 : leastWidthOf(*slider, m_shell));
+    slider->setMinimumWidth(layout.isSmall ? 5 * m_controlPixels : leastWidthOf(*slider, m_shell));
 
     // A step that comes before the picture has reached the last one ends that motion, so its words are due now.
     Words words = currentWords();

@@ -27,7 +27,7 @@ CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .label = [this] { return labelOfWayBack(interrupted()); },
                        .tip = [this] { return interrupted() ? placeText(*interrupted()) : QString(); },
                        .keys = "Shift+Home",
-                       .menu = {"plans", 2},
+                       .menu = {"lessons", 21},
                        .button = {.bar = ButtonPlace::Bar::Top, .isShown = isOffered, .leadsAway = true},
                        .isEnabled = [this] { return interrupted() != nullptr; }},
                       [this] { resume(); });

@@ -72,7 +72,7 @@ void addObservedClient(Shell& shell) {
     };
     shell.actions.add({.id = "real.leave",
                        .label = QT_TRANSLATE_NOOP("Shell", "Back to the simulator"),
-                       .menu = {"file", 18},
+                       .menu = {"advanced", 12},
                        .button = {ButtonPlace::Bar::Strip, 40, {}, showsOldWatch},
                        .isEnabled = showsReal},
                       [&shell, observed] {

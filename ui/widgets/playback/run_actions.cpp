@@ -28,7 +28,7 @@ RunActions::RunActions(Shell& shell, CourseLead& course, QuestionWalk& questions
     : QObject(&shell), m_shell(shell), m_course(course), m_questions(questions) {
     connect(&course, &CourseLead::keyReleased, this, &RunActions::press);
     addSteps();
-    shell.actions.addMenu({"speed", QT_TRANSLATE_NOOP("Shell", "Speed and step size"), {"simulate", 5}});
+    shell.actions.addMenu({"speed", QT_TRANSLATE_NOOP("Shell", "Speed and step size"), unlisted("simulate", 5)});
     addSpeeds();
     addStepSizes();
     // A key that a student has held down since before an answer must not pass it.
@@ -45,7 +45,7 @@ void RunActions::addSteps() {
     actions.add({.id = "run.play",
                  .label = [this] { return m_shell.progress().playing ? tr("Pause") : tr("Play"); },
                  .keys = "Space",
-                 .menu = {"simulate", 1}},
+                 .menu = unlisted("simulate", 1)},
                 [this, &client] {
                     if (m_shell.progress().playing) return client.pause();
                     if (skipsLastMotion() || !mayContinue()) return;
@@ -56,7 +56,7 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Next"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Steps forward. At a question, reveals the answer."),
                  .keys = "PgDown",
-                 .menu = {"simulate", 2},
+                 .menu = unlisted("simulate", 2),
                  .button = {.label = [this] { return labelOfNextButton(m_shell); }},
                  .repeats = true},
                 [this] { press(CourseKey::Next); });
@@ -64,7 +64,7 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"),
                  .keys = "PgUp",
-                 .menu = {"simulate", 3},
+                 .menu = unlisted("simulate", 3),
                  .repeats = true},
                 [this] { press(CourseKey::Back); });
     actions.add({.id = "run.restart",
@@ -86,7 +86,7 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to the next property violation"),
                  .keys = "Ctrl+G",
-                 .menu = {"tools", 33},
+                 .menu = {"advanced", 22},
                  .needsSimulator = true},
                 [&client] { client.toViolation(); });
 }

@@ -8,6 +8,7 @@
 #include "ui/words/text/event_text.h"
 
 #include <QApplication>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QToolTip>
@@ -38,6 +39,9 @@ Scrubber::Scrubber(Shell& shell) : QSlider(Qt::Horizontal), m_shell(shell), m_st
     setPageStep(kPerStop);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setCursor(Qt::PointingHandCursor);
+    setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(this, &QWidget::customContextMenuRequested, this,
+            [this](QPoint at) { m_shell.actions.menu("bookmarks").popup(mapToGlobal(at)); });
     connect(&shell, &Shell::refreshed, this, &Scrubber::followRun);
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_stretches.forgetView(); });
     connect(this, &QSlider::valueChanged, this, &Scrubber::seek);
@@ -285,21 +289,14 @@ void Scrubber::paintStretches(QPainter& painter) const {
 }
 
 void Scrubber::paintLabels(QPainter& painter) const {
-    constexpr int kRulerStep = 10;
     const Theme& theme = m_shell.bench.appearance.theme();
     const QFontMetrics metrics(labelFont());
     const Stretch& present = m_stretches.present();
     painter.setFont(labelFont());
-    double taken = 0;
     for (const Stretch& stretch : m_stretches.all()) {
         const QRectF box(stretch.left + 2, 0, stretch.right - stretch.left - 4, height() / 2.0);
-        QString text = m_stretches.label(stretch, box.width(), metrics);
-        // Where not even a number fits, some numbers reach over their neighbors, as on a ruler.
-        if (text.isEmpty() && stretch.number > 0 && stretch.number % kRulerStep == 0)
-            text = m_stretches.numberOf(stretch);
+        const QString text = m_stretches.label(stretch, box.width(), metrics);
         const double end = box.left() + metrics.horizontalAdvance(text);
-        if (text.isEmpty() || stretch.left < taken || end > (&stretch < &present ? present.left : width())) continue;
-        taken = end;
         painter.setPen(theme.color(&stretch == &present ? Ink::Accent : Ink::TextSoft));
         painter.drawText(box, Qt::AlignVCenter | Qt::TextDontClip | Qt::TextSingleLine, text);
         const QString warning = &stretch == &present ? warningOfNextAction() : QString();

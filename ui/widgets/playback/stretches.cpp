@@ -113,19 +113,13 @@ QString Stretches::numberOf(const Stretch& stretch) const {
 }
 
 QString Stretches::label(const Stretch& stretch, double room, const QFontMetrics& metrics) const {
-    const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= room; };
-    const QString number = m_all.size() > 2 && m_results->questions.empty() ? numberOf(stretch) : QString();
-    // Digits differ in width, and numbers of the same length should come and go together.
-    const auto fitsAsDigits = [&fits](const QString& text) { return fits(QString(text.size(), QLatin1Char('0'))); };
-    if (room < 3 * metrics.height()) {
-        QString shown = number;
-        // In a long lecture, 12a, 12b and 12c become 12, b and c.
-        if (const int letter = number.isEmpty() ? 0 : resultOf(stretch).letter; letter > 0 && !fitsAsDigits(number))
-            shown = letter == 1 ? number.chopped(1) : number.last(1);
-        return fitsAsDigits(shown) ? shown : QString();
-    }
-    const QString words = wordsOf(stretch), numbered = number + QStringLiteral(" · ") + words;
-    return metrics.elidedText(number.isEmpty() ? words : numbered, Qt::ElideRight, static_cast<int>(room));
+    if (room < 3 * metrics.height()) return {};
+    const QString words = wordsOf(stretch), shown = metrics.elidedText(words, Qt::ElideRight, static_cast<int>(room));
+    const qsizetype cut = shown.size() - 1;
+    if (shown == words || words[cut].script() == QChar::Script_Han) return shown;
+    // Half a word, or only a name such as C1, would be a riddle.
+    const QString whole = words.first(std::max<qsizetype>(0, words.lastIndexOf(u' ', cut)));
+    return whole.contains(u' ') ? whole + u'…' : QString();
 }
 
 QString Stretches::description(const Stretch& stretch) const {

@@ -42,7 +42,7 @@ public:
     const Stretch& present() const;
     const Stretch& at(double x) const;
 
-    /// The fullest wording that fits; may be empty.
+    /// The whole words that fit, which may be none.
     QString label(const Stretch& stretch, double room, const QFontMetrics& metrics) const;
     /// Unique in its sandbox; empty unless it is a result.
     QString numberOf(const Stretch& stretch) const;

@@ -70,7 +70,7 @@ void installQuestions(Shell& shell) {
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",
                            QT_TRANSLATE_NOOP("Shell", "Scenarios and bug demos"),
-                           {"lessons", 41},
+                           unlisted("lessons", 41),
                            [&shell] { return scenarioEntries(shell); },
                            {},
                            false});

@@ -21,20 +21,20 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
     shell.actions.add({.id = "lesson.next",
                        .label = QT_TRANSLATE_NOOP("Shell", "Next lesson"),
                        .keys = "Ctrl+PgDown",
-                       .menu = {"plans", 0},
+                       .menu = {"lessons", 11},
                        .isEnabled = [this] { return neighbor(1) != nullptr; }},
                       [this] { openInPlan(*neighbor(1)); });
     shell.actions.add({.id = "lesson.previous",
                        .label = QT_TRANSLATE_NOOP("Shell", "Previous lesson"),
                        .keys = "Ctrl+PgUp",
-                       .menu = {"plans", 1},
+                       .menu = unlisted("lessons", 12),
                        .isEnabled = [this] { return neighbor(-1) != nullptr; }},
                       [this] { openInPlan(*neighbor(-1)); });
     shell.actions.add(
         {.id = "study.progress",
          .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
-         .menu = {"lessons", 31}},
+         .menu = {"lessons", 34}},
         [this] {
             auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
             connect(map, &StudyMap::saveWanted, this, [this] { m_shell.actions.action("study.save").trigger(); });
@@ -59,14 +59,13 @@ std::string LessonMenus::menuOfTopic(int topic) { return "lessons.topic" + std::
 
 void LessonMenus::addLessons() {
     Actions& actions = m_shell.actions;
-    actions.addMenu({"lessons.start", QT_TRANSLATE_NOOP("Shell", "Getting started"), {"lessons", 0}});
     const auto tourLabel = [this] { return isFinished(courseTour()) ? tr("Take the tour  ✓") : tr("Take the tour"); };
-    actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons.start", 20}},
+    actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons", 2}},
                 [this] { open(courseTour()); });
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic)
         actions.addMenu({menuOfTopic(topic),
                          [topic] { return courseText(courseTopics()[static_cast<std::size_t>(topic)]); },
-                         {"lessons", 10}});
+                         unlisted("lessons", 10)});
     for (const CourseLesson* lesson : storiesAndLessons()) {
         const auto label = [this, lesson] {
             QString title = lessonText(lesson->title);
@@ -77,7 +76,7 @@ void LessonMenus::addLessons() {
         actions.add({.id = actionOf(*lesson),
                      .label = label,
                      .keys = hasKey ? "Ctrl+" + std::to_string(lesson->number) : "",
-                     .menu = {isOpeningStory(*lesson) ? "lessons.start" : menuOfTopic(lesson->topic), 10},
+                     .menu = isOpeningStory(*lesson) ? unlisted("lessons") : MenuPlace{menuOfTopic(lesson->topic)},
                      .isSearchable = false},
                     [this, lesson] { open(*lesson); });
     }

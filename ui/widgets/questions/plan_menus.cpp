@@ -15,7 +15,7 @@ namespace zab {
 
 PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
     : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
-    shell.actions.addMenu({"plans", QT_TRANSLATE_NOOP("Shell", "Lesson plans"), {"lessons", 32}, [this] {
+    shell.actions.addMenu({"plans", QT_TRANSLATE_NOOP("Shell", "Lesson plans"), unlisted("lessons", 32), [this] {
                                std::vector<MenuEntry> plans;
                                for (const Plan& plan : coursePlans())
                                    plans.push_back({.text = courseText(plan.title), .children = entriesOf(plan)});

@@ -58,8 +58,7 @@ Practice::Practice(Shell& shell, LessonMenus& lessons, StudyMode& study, Poll& p
       m_lessons(lessons),
       m_study(study),
       m_poll(poll) {
-    shell.actions.addMenu({"problems", QT_TRANSLATE_NOOP("Shell", "Problems"), {"lessons", 30}});
-    shell.actions.addMenu({"problems.retry", QT_TRANSLATE_NOOP("Shell", "Retry"), {"problems", 2}});
+    shell.actions.addMenu({"problems", QT_TRANSLATE_NOOP("Shell", "Problems"), unlisted("lessons", 30)});
     addRounds();
     addProblems();
     addHosts();
@@ -83,7 +82,7 @@ void Practice::addRounds() {
         {.id = "practice",
          .label = QT_TRANSLATE_NOOP("Shell", "Practice"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Gives you ten new problems on your weakest skills"),
-         .menu = {"problems", 0}},
+         .menu = {"lessons", 31}},
         [this] {
             Prng random = nextRandom();
             const std::vector<Exercise> round = roundOfExercises(random);
@@ -96,13 +95,12 @@ void Practice::addRounds() {
         [this] {
             beginRound(dueStops(), tr("No skill or question is due today. What you missed today is due tomorrow."));
         });
-    actions.add({.id = "study.retry",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"),
-                 .menu = {"problems.retry", 0}},
-                [this] {
-                    const std::vector<StudyRecord::Item> missed = StudyRecord::wrong();
-                    beginRound({missed.begin(), missed.end()}, tr("You have no missed question from a lesson."));
-                });
+    actions.add(
+        {.id = "study.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed questions"), .menu = {"problems", 1}},
+        [this] {
+            const std::vector<StudyRecord::Item> missed = StudyRecord::wrong();
+            beginRound({missed.begin(), missed.end()}, tr("You have no missed question from a lesson."));
+        });
 }
 
 void Practice::addProblems() {
@@ -110,7 +108,7 @@ void Practice::addProblems() {
     actions.add({.id = "problem.here",
                  .label = QT_TRANSLATE_NOOP("Shell", "Practice this lesson"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Asks a new question with different numbers, and then continues"),
-                 .menu = {"problems", 1},
+                 .menu = {"lessons", 32},
                  .isEnabled = [this] { return exerciseOfLesson().has_value(); }},
                 [this] {
                     const Exercise exercise = exerciseOfLesson().value_or(Exercise());

@@ -19,13 +19,13 @@ StudyPath::StudyPath(Shell& shell, LessonMenus& lessons, StudyMode& study, Pract
     shell.actions.add({.id = "path",
                        .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
-                       .menu = {"lessons.start", 0}},
+                       .menu = {"lessons", 0}},
                       [this] { resume(firstHour()); });
     shell.actions.add({.id = "path.second",
                        .label = QT_TRANSLATE_NOOP("Shell", "The second hour"),
                        .tip = QT_TRANSLATE_NOOP(
                            "Shell", "Starts or continues the path through ZAB, elections, real commands, and CAP"),
-                       .menu = {"lessons.start", 1}},
+                       .menu = {"lessons", 1}},
                       [this] { resume(secondHour()); });
     m_course.setCourseOfLesson([this] { return courseFromEndedLesson(); });
     const auto openLesson = [this](const Course& course) {

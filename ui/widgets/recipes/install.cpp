@@ -112,7 +112,7 @@ void addLocksView(Shell& shell) {
         {.id = "recipe.start",
          .label = QT_TRANSLATE_NOOP("Shell", "Start a recipe…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Has clients run a recipe, such as a lock, election, barrier, or queue"),
-         .menu = {"tools", 30}},
+         .menu = {"advanced", 0}},
         [&shell] { shell.show(kRecipeFormId); });
     addRecipeForm(shell, *acts);
     QAction* find = shell.actions.add(

@@ -111,7 +111,7 @@ CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender, Re
                            .label = [&entry] { return tr(entry.text); },
                            .tip = [&entry] { return tr(entry.tip); },
                            .keys = entry.key,
-                           .menu = {"requests"}},
+                           .menu = entry.op == OpCode::Sync ? unlisted("requests") : MenuPlace{"requests"}},
                           [this, op = entry.op] {
                               if (m_bench.feed.view()->servers.empty()) return;
                               ActorId actor = m_target.selected();

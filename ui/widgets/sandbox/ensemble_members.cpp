@@ -63,7 +63,7 @@ void EnsembleMembers::addActions() {
     };
     m_shell.actions.addMenu({.id = "members",
                              .title = QT_TRANSLATE_NOOP("Shell", "Add or remove a server"),
-                             .place = {"simulate", 21},
+                             .place = unlisted("simulate", 21),
                              .entries = removals,
                              .isEnabled = isFree,
                              .needsSimulator = true});

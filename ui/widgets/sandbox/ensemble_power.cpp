@@ -72,7 +72,7 @@ void addEnsemblePower(Shell& shell) {
             return !shell.progress().attempt && std::ranges::any_of(shell.bench.feed.view()->servers, fits);
         };
     };
-    shell.actions.addMenu({"faults.all", QT_TRANSLATE_NOOP("Shell", "All servers"), {"faults", 1}});
+    shell.actions.addMenu({"faults.all", QT_TRANSLATE_NOOP("Shell", "All servers"), unlisted("faults", 1)});
     shell.actions.add({.id = kAllOff,
                        .label = QT_TRANSLATE_NOOP("Shell", "Turn all servers off"),
                        .menu = {"faults.all"},

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/world/command_traits.h"
 #include "ui/features/plans/side_plan.h"
+#include "ui/views/kit/network_sides.h"
 #include "ui/views/kit/parts.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/sandbox/back_to_normal.h"
@@ -49,6 +50,7 @@ std::vector<SetLink> repairsOfPoorLinks(const Shell& shell) {
 FaultActions::FaultActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     shell.actions.addMenu({"faults", QT_TRANSLATE_NOOP("Shell", "Faults"), {"simulate", 20}});
     addServerFaults();
+    addClientFaults();
     addEnsemblePower(shell);
     addLinkFaults();
     addPartition();
@@ -58,23 +60,50 @@ FaultActions::FaultActions(Shell& shell) : QObject(&shell), m_shell(shell) {
 
 void FaultActions::addServerFaults() {
     const auto add = [this](ActionSpec spec, bool mustRun, const std::function<Command(const ServerView&)>& make) {
-        spec.menu = {"faults", 0};
         m_shell.actions.add(std::move(spec), [this, mustRun, make] { onServer(mustRun, make); });
     };
-    add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"),
-         QT_TRANSLATE_NOOP("Shell", "Unsynced writes and queued packets are lost"), "Ctrl+K"},
+    add({"fault.crash",
+         QT_TRANSLATE_NOOP("Shell", "Crash a server"),
+         QT_TRANSLATE_NOOP("Shell", "Unsynced writes and queued packets are lost"),
+         "Ctrl+K",
+         {"faults"}},
         true, [](const ServerView& s) { return powerOffOf(s); });
-    add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true,
+    add({"fault.crashKeep",
+         QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes"),
+         {},
+         {},
+         unlisted("faults")},
+        true,
         [](const ServerView& s) { return CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true}; });
-    add({"fault.restart", QT_TRANSLATE_NOOP("Shell", "Restart a server"),
-         QT_TRANSLATE_NOOP("Shell", "Restarts the server from the data on its disk"), "Ctrl+R"},
+    add({"fault.restart",
+         QT_TRANSLATE_NOOP("Shell", "Restart a server"),
+         QT_TRANSLATE_NOOP("Shell", "Restarts the server from the data on its disk"),
+         "Ctrl+R",
+         {"faults"}},
         false, [](const ServerView& s) { return StartServers{{s.id}}; });
-    add({"fault.freeze", QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a server"),
-         QT_TRANSLATE_NOOP("Shell", "Suspends the server, as a long GC pause would")},
+    add({"fault.freeze",
+         QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a server"),
+         QT_TRANSLATE_NOOP("Shell", "Suspends the server, as a long GC pause would"),
+         {},
+         {"faults"}},
         true, [](const ServerView& s) { return FreezeServer{s.id, s.life != ServerLife::Frozen}; });
-    add({"fault.timeout", QT_TRANSLATE_NOOP("Shell", "Force a timeout"),
-         QT_TRANSLATE_NOOP("Shell", "The server gives up on its leader and looks for a new one")},
+    add({"fault.timeout",
+         QT_TRANSLATE_NOOP("Shell", "Force a timeout"),
+         QT_TRANSLATE_NOOP("Shell", "The server gives up on its leader and looks for a new one"),
+         {},
+         unlisted("faults")},
         true, [](const ServerView& s) { return ForceTimeout{s.id}; });
+}
+
+void FaultActions::addClientFaults() {
+    const auto add = [this](const char* id, Text label, const std::function<Command(const ClientView&)>& make) {
+        m_shell.actions.add({.id = id, .label = std::move(label), .menu = unlisted("faults")},
+                            [this, make] { onClient(make); });
+    };
+    add("fault.crashClient", QT_TRANSLATE_NOOP("Shell", "Crash a client"),
+        [](const ClientView& client) { return CrashClient{client.id}; });
+    add("fault.freezeClient", QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a client"),
+        [](const ClientView& client) { return FreezeClient{client.id, !client.frozen}; });
 }
 
 void FaultActions::addLinkFaults() {
@@ -125,6 +154,11 @@ void FaultActions::addPartition() {
         if (!on && chosen.empty() && m_shell.isShown(kDefaultView)) m_shell.mode.set(&WindowState::chosenView, {});
         promptForSides();
     });
+    connect(&stage, &StageView::buttonPressed, this, [this](const HitTarget& button) {
+        if (button.path != kHealBorder) return;
+        for (const HealLink& link : linksAcrossBorder(*m_shell.bench.feed.view(), button.server, button.other))
+            m_shell.bench.client.execute(link);
+    });
     connect(&stage, &StageView::sidesPicked, this, &FaultActions::promptForSides);
     connect(&m_shell.bench.appearance, &Appearance::languageChanged, this, &FaultActions::promptForSides);
     // The prompt must not hide the caption of whatever the user does instead.
@@ -160,7 +194,7 @@ void FaultActions::promptForSides() {
 void FaultActions::addPacketFaults() {
     const Lens& lens = m_shell.bench.lens;
     const auto add = [&](ActionSpec spec, const std::function<Command(std::uint64_t)>& make) {
-        spec.menu = {"faults", 20};
+        spec.menu = unlisted("faults", 20);
         spec.isEnabled = [&lens] { return lens.selection().kind == Selection::Kind::Packet; };
         m_shell.actions.add(std::move(spec),
                             [this, &lens, make] { m_shell.bench.client.execute(make(lens.selection().packet)); });
@@ -200,6 +234,21 @@ void FaultActions::onServer(bool mustRun, const std::function<Command(const Serv
         menu->addAction(leads ? tr("%1 (leader)").arg(name) : name, this,
                         [&client, command = make(*server)] { client.execute(command); });
     }
+    popUp(menu);
+}
+
+void FaultActions::onClient(const std::function<Command(const ClientView&)>& make) {
+    LabClient& lab = m_shell.bench.client;
+    std::vector<const ClientView*> running;
+    for (const ClientView& client : m_shell.bench.feed.view()->clients) {
+        if (!client.alive || isRealClient(client.id)) continue;
+        if (m_shell.bench.lens.selection() == Selection::ofClient(client.id)) return lab.execute(make(client));
+        running.push_back(&client);
+    }
+    if (running.empty()) return m_shell.messages.confirm(tr("No client is running."));
+    auto* menu = new QMenu(&m_shell.window);
+    for (const ClientView* client : running)
+        menu->addAction(actorText(client->id), this, [&lab, command = make(*client)] { lab.execute(command); });
     popUp(menu);
 }
 

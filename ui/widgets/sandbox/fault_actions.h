@@ -22,11 +22,13 @@ public:
 
 private:
     void addServerFaults();
+    void addClientFaults();
     void addLinkFaults();
     void addPartition();
     void promptForSides();
     void addPacketFaults();
     void onServer(bool mustRun, const std::function<Command(const ServerView&)>& make);
+    void onClient(const std::function<Command(const ClientView&)>& make);
     void cutLink();
     void askForLink();
     void popUp(QMenu* menu);

@@ -74,7 +74,7 @@ GatewayPanel::GatewayPanel(Shell& shell)
                        .label = QT_TRANSLATE_NOOP("Shell", "Let real clients connect"),
                        .tip = QT_TRANSLATE_NOOP(
                            "Shell", "Each server listens on a local port for zkCli, kazoo, Curator, or the C client"),
-                       .menu = {"tools", 40},
+                       .menu = {"advanced", 1},
                        .isChecked = isOpen},
                       [this, isOpen] {
                           const bool on = !isOpen();

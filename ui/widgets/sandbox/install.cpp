@@ -166,7 +166,7 @@ void installSandbox(Shell& shell) {
                         .widget = new GatewayPanel(shell)});
     shell.actions.add({.id = "sandbox.rules",
                        .label = QT_TRANSLATE_NOOP("Shell", "New run with rules disabled…"),
-                       .menu = {"tools", 31}},
+                       .menu = {"advanced", 20}},
                       [&shell] {
                           auto* dialog =
                               new SealDialog(shell.bench.client.script(), shell.documents.title(), &shell.window);

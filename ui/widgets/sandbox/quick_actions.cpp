@@ -97,7 +97,7 @@ void QuickActions::addLockActions() {
     addPlanned({.id = "elect",
                 .label = QT_TRANSLATE_NOOP("Shell", "Client election"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "Another client joins the election"),
-                .menu = {"requests", 15}},
+                .menu = unlisted("requests", 15)},
                [](RequestPlanner planner) { return planner.lock(RecipeKind::Election); });
     for (const char* id : {"lock", "elect"})
         connect(&m_shell.actions.action(id), &QAction::triggered, this, [this] {

@@ -17,7 +17,12 @@ struct MenuPlace {
     /// A menu of the menu bar (file, view, simulate, lessons, tools, help) or the id of a MenuSpec. Empty: in no menu.
     std::string menu = {};
     int rank = 0;  ///< lower comes first, and a separator is drawn where the tens change
+    bool isListed = true;
 };
+
+/// A place for something that buttons, context menus or Home offer. The menu does not show it, but search finds it, and
+/// the list of keys has it under that menu.
+inline MenuPlace unlisted(std::string menu, int rank = 0) { return {std::move(menu), rank, false}; }
 
 struct ButtonPlace {
     enum class Bar : std::uint8_t {

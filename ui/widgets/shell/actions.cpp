@@ -77,6 +77,7 @@ Actions::Actions(QWidget& window) : m_window(window) {
     addMenu({"lessons", QT_TRANSLATE_NOOP("Shell", "&Lessons"), {kMenuBarId, 4}});
     addMenu({"tools", QT_TRANSLATE_NOOP("Shell", "Tool&s"), {kMenuBarId, 5}});
     addMenu({"help", QT_TRANSLATE_NOOP("Shell", "&Help"), {kMenuBarId, 6}});
+    addMenu({"advanced", QT_TRANSLATE_NOOP("Shell", "Advanced"), {"tools", 30}});
 }
 
 QAction& Actions::action(const std::string& id) {
@@ -138,6 +139,7 @@ void Actions::buildMenus(QMenuBar& bar) {
         QMenu& built = menu(spec.id);
         int group = 0;
         for (const Item& item : itemsOf(spec.id)) {
+            if (!item.isListed()) continue;
             if (std::exchange(group, item.rank / 10) != item.rank / 10 && !built.isEmpty()) built.addSeparator();
             built.addAction(item.action ? &action(item.action->id) : menu(item.menu->id).menuAction());
         }
@@ -204,10 +206,10 @@ void Actions::retranslate() {
         menu(spec.id).setTitle(m_showsKeys ? spec.title() : withoutMnemonic(spec.title()));
 }
 
-QStringList Actions::pathOf(const std::string& menuId) const {
-    const auto spec = std::ranges::find(m_menuSpecs, menuId, &MenuSpec::id);
-    if (spec == m_menuSpecs.end() || menuId == kMenuBarId) return {};
-    return pathOf(spec->place.menu) << withoutMnemonic(spec->title());
+QStringList Actions::pathOf(const MenuPlace& place) const {
+    const auto spec = std::ranges::find(m_menuSpecs, place.menu, &MenuSpec::id);
+    if (spec == m_menuSpecs.end() || place.menu == kMenuBarId || !place.isListed) return {};
+    return pathOf(spec->place) << withoutMnemonic(spec->title());
 }
 
 std::vector<Actions::Command> Actions::commands() {
@@ -216,12 +218,12 @@ std::vector<Actions::Command> Actions::commands() {
         if (!spec.isSearchable) continue;
         QAction* found = &action(spec.id);
         const QString keys = m_showsKeys ? keysOf(*found) : QString();
-        all.push_back({joinedPath(pathOf(spec.menu.menu) << spec.label()), keys, spec.tip(), {}});
+        all.push_back({joinedPath(pathOf(spec.menu) << spec.label()), keys, spec.tip(), {}});
         if (found->isEnabled()) all.back().run = [found] { found->trigger(); };
     }
     for (const MenuSpec& spec : m_menuSpecs)
         if (spec.entries && spec.isSearchable && !(m_isReadOnly && spec.needsSimulator))
-            addCommands(all, pathOf(spec.id), spec.entries());
+            addCommands(all, pathOf({spec.id}), spec.entries());
     return all;
 }
 

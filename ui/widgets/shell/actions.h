@@ -72,12 +72,13 @@ private:
         int rank = 0;
         const ActionSpec* action = nullptr;
         const MenuSpec* menu = nullptr;
+        bool isListed() const { return (action ? action->menu : menu->place).isListed; }
     };
     std::vector<Item> itemsOf(const std::string& menuId) const;
     void showTexts(const ActionSpec& spec);
     void listEntries(const MenuSpec& spec);
-    /// The titles from the menu bar down to that menu.
-    QStringList pathOf(const std::string& menuId) const;
+    /// The titles of the menus that lead to that place.
+    QStringList pathOf(const MenuPlace& place) const;
 
     QWidget& m_window;
     std::deque<ActionSpec> m_specs;

@@ -2,6 +2,7 @@
 #include "ui/widgets/shell/frame.h"
 
 #include "engine/core/base/find.h"
+#include "engine/core/platform/browser.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
@@ -24,7 +25,8 @@ namespace zab {
 namespace {
 
 constexpr int kFrameGap = 8, kLeastTitleWidth = 70, kWidthOfPhonePanel = 330;
-constexpr QSize kSmallestWindow(300, 240);
+// In a smaller window, the buttons would cover the caption. A page has to take whatever a phone's keyboard leaves.
+constexpr QSize kSmallestWindow = platform::kIsBrowser ? QSize(300, 240) : QSize(320, 330);
 
 /// F6 stops at each part.
 template <class Widget>

@@ -9,6 +9,7 @@
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/verdict_words.h"
 
+#include <QApplication>
 #include <QMenuBar>
 #include <QScopedValueRollback>
 
@@ -138,6 +139,11 @@ void Shell::finish() {
         for (const std::string& id : std::exchange(m_shownInstead, {})) show(id);
     });
     connect(&mode, &WindowMode::changed, this, &Shell::refresh);
+    // A menu keeps its size, so it would lose its last entries when a phone is turned.
+    connect(&mode, &WindowMode::changed, this, [this, wasSideways = mode.layout().isSideways]() mutable {
+        if (std::exchange(wasSideways, mode.layout().isSideways) == mode.layout().isSideways) return;
+        while (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) menu->close();
+    });
     connect(&bench.lens, &Lens::changed, this, &Shell::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &Shell::refresh);
     connect(&bench.appearance, &Appearance::languageChanged, this, [this] {
@@ -233,7 +239,8 @@ void Shell::addPanel(PanelSpec spec) {
                       .isEnabled = spec.isAvailable};
     action.isChecked = [this, id = spec.id] { return isShown(id); };
     if (spec.area == PanelSpec::Area::Side) action.isSearchable = false;  // its feature has an action with a button
-    else if (spec.formOf.empty()) action.menu = {isView ? "view" : "view.panels", spec.rank};
+    else if (spec.formOf.empty())
+        action.menu = isView ? unlisted("view", spec.rank) : MenuPlace{"view.panels", spec.rank};
     actions.add(std::move(action), [this, isView, id = spec.id, widget = spec.widget] {
         if (!isView && isShown(id) && (mode.state().isPresenting() || widget->isAncestorOf(window.focusWidget())))
             return hide(id);

@@ -117,6 +117,8 @@ void connectStage(Shell& shell, TwinStages& stages) {
         if (of != ActorId()) return;
         for (const ActionSpec& spec : shell.actions.specs())
             if (spec.isOnViewMenu) menu->addAction(&shell.actions.action(spec.id));
+        // A phone has no room for the button that opens this menu.
+        if (shell.mode.layout().isSmall) menu->addMenu(&shell.actions.menu("speed"));
         menu->addSeparator();
     });
 }
@@ -203,7 +205,7 @@ void installStage(Shell& shell) {
     addReduceMotion(shell, *stages);
     shell.actions.add({.id = "view.resetPlaces",
                        .label = QT_TRANSLATE_NOOP("Shell", "Reset server positions"),
-                       .menu = {"view.options", 1}},
+                       .menu = unlisted("view.options", 1)},
                       [stages] { stages->stage().resetLayout(); });
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in a view"),
                              QT_TRANSLATE_NOOP("Shell", "Move from item to item. Press Enter to open an item's menu."));

@@ -13,7 +13,7 @@ namespace {
     shell.actions.add({.id = "view.fullScreen",
                        .label = QT_TRANSLATE_NOOP("Shell", "Full screen"),
                        .keys = "F11",
-                       .menu = {"view.options", 30},
+                       .menu = {"view", 31},
                        .isEnabled = [&shell] { return !shell.mode.layout().fullScreen; }},
                       [&window = shell.window] {
                           if (window.isFullScreen())
@@ -74,7 +74,7 @@ void Presenting::addBlankScreen() {
     QAction* blank = m_shell.actions.add({.id = "blank",
                                           .label = QT_TRANSLATE_NOOP("Shell", "Blank the screen"),
                                           .keys = "B; .",
-                                          .menu = {"view.options", 31},
+                                          .menu = {"view", 32},
                                           .isChecked = [&mode] { return mode.state().isBlank; }},
                                          [&mode] { mode.set(&WindowState::isBlank, !mode.state().isBlank); });
     connect(m_cover, &BlankCover::lifted, blank, &QAction::trigger);

@@ -42,7 +42,7 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
              "Shell",
              "Switches views automatically to match the lesson or your actions, until you choose a view yourself"),
          .keys = "Alt+Shift+A",
-         .menu = {"view", 1},
+         .menu = unlisted("view", 1),
          .button = {ButtonPlace::Bar::Top, 0, {}, hasButton},
          .isChecked = isAuto},
         [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });
@@ -59,7 +59,7 @@ bool ViewChooser::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void ViewChooser::addSplitActions() {
-    m_shell.actions.addMenu({"view.split", QT_TRANSLATE_NOOP("Shell", "Split"), {"view", 19}});
+    m_shell.actions.addMenu({"view.split", QT_TRANSLATE_NOOP("Shell", "Split"), unlisted("view", 19)});
     const auto add = [this](std::size_t panes, Text label) {
         m_shell.actions.add({.id = "view.split." + std::to_string(panes),
                              .label = std::move(label),

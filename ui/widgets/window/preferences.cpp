@@ -20,46 +20,48 @@ void addTextSizes(Shell& shell) {
     const auto canShrink = [&look] {
         return look.textPercent() - (look.projector() ? Appearance::kTextStep : 0) >= Appearance::kNormalText;
     };
-    shell.actions.addMenu({"view.text", QT_TRANSLATE_NOOP("Shell", "Text size"), {"view.options", 10}});
     shell.actions.add({.id = "text.larger",
                        .label = QT_TRANSLATE_NOOP("Shell", "Larger text"),
                        .keys = "Ctrl++; Ctrl+=",
-                       .menu = {"view.text"},
+                       .menu = {"view.options", 10},
                        .isEnabled = [&look] { return look.textPercent() < Appearance::kLargestText; }},
                       [&look] { look.setTextPercent(look.textPercent() + Appearance::kTextStep); });
     shell.actions.add({.id = "text.smaller",
                        .label = QT_TRANSLATE_NOOP("Shell", "Smaller text"),
                        .keys = "Ctrl+-",
-                       .menu = {"view.text"},
+                       .menu = {"view.options", 10},
                        .isEnabled = canShrink},
                       [&look] { look.setTextPercent(look.textPercent() - Appearance::kTextStep); });
     shell.actions.add({.id = "text.normal",
                        .label = QT_TRANSLATE_NOOP("Shell", "Normal text size"),
-                       .menu = {"view.text"},
+                       .menu = {"view.options", 10},
                        .isEnabled = [&look] { return look.textPercent() != Appearance::kNormalText; }},
                       [&look] { look.setTextPercent(Appearance::kNormalText); });
 }
 
 void addThemesAndLanguages(Shell& shell) {
     Appearance& look = shell.bench.appearance;
-    shell.actions.addMenu({"view.theme", QT_TRANSLATE_NOOP("Shell", "Theme"), {"view.options", 11}});
     const auto addTheme = [&](const char* id, Text label, Appearance::Mode mode) {
         shell.actions.add({.id = id,
                            .label = std::move(label),
-                           .menu = {"view.theme"},
+                           .menu = {"view.options", 20},
                            .isChecked = [&look, mode] { return look.mode() == mode; }},
                           [&look, mode] { look.setMode(mode); });
     };
-    addTheme("theme.system", QT_TRANSLATE_NOOP("Shell", "Match system"), Appearance::Mode::System);
-    addTheme("theme.light", QT_TRANSLATE_NOOP("Shell", "Light"), Appearance::Mode::Light);
-    addTheme("theme.dark", QT_TRANSLATE_NOOP("Shell", "Dark"), Appearance::Mode::Dark);
+    addTheme("theme.system", QT_TRANSLATE_NOOP("Shell", "System theme"), Appearance::Mode::System);
+    addTheme("theme.light", QT_TRANSLATE_NOOP("Shell", "Light theme"), Appearance::Mode::Light);
+    addTheme("theme.dark", QT_TRANSLATE_NOOP("Shell", "Dark theme"), Appearance::Mode::Dark);
 
     // Each language is named in itself, for users who cannot read the present one.
     shell.actions.addMenu({"view.language", "Language / 语言", {"view", 52}});
-    for (const auto& [code, name] : {std::pair("en", "English"), std::pair("zh_CN", "简体中文")}) {
+    const Text english = QT_TRANSLATE_NOOP("Shell", "Shows ZabLab in English"),
+               chinese = QT_TRANSLATE_NOOP("Shell", "Shows ZabLab in Chinese");
+    for (const auto& [code, name, tip] :
+         {std::tuple("en", "English", english), std::tuple("zh_CN", "简体中文", chinese)}) {
         const QString language = QLatin1String(code);
         shell.actions.add({.id = std::string("language.") + code,
                            .label = name,
+                           .tip = tip,
                            .menu = {"view.language"},
                            .isChecked = [&look, language] { return look.language() == language; }},
                           [&look, language] {

@@ -4,9 +4,11 @@
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/help/search_dialog.h"
+#include "ui/widgets/questions/lesson_menus.h"
 
 #include <QClipboard>
 #include <QTextBrowser>
+#include <QToolButton>
 
 using namespace zab;
 
@@ -27,12 +29,22 @@ private slots:
     }
     void cleanup() { dropWindow(); }
 
+    void homeHasTheListsThatTheMenusLeaveOut() {
+        for (const char* list : {"plans", "problems", "scenarios"}) {
+            const auto* opener = qobject_cast<QToolButton*>(button(list));
+            QVERIFY2(opener && opener->defaultAction()->menu() == &shell().actions.menu(list), list);
+        }
+    }
+
     void eachTopicCountsAndOpensItsOwnLessons() {
         for (int topic = 0; topic < std::ssize(courseTopics()); ++topic) {
             const CourseLesson& first = *std::ranges::find(courseLessons(), topic, &CourseLesson::topic);
             const auto count = std::ranges::count(courseLessons(), topic, &CourseLesson::topic);
             const QString card = QString("topic%1").arg(topic + 1);
-            QCOMPARE(button(card)->accessibleDescription(), QString("%1 lessons").arg(count));
+            const auto stories = shell().actions.menu(LessonMenus::menuOfTopic(topic)).actions().size() - count;
+            QVERIFY(stories <= 1);
+            QCOMPARE(button(card)->accessibleDescription(),
+                     QString("%1 lessons").arg(count) + (stories > 0 ? ", 1 story" : ""));
             click(card);
             chooseFromOpenMenu(action("lesson." + std::to_string(first.number)).text());
             expectOpen(first.path);

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox collects no state behind the lecturer's back.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/views/kit/network_sides.h"
+#include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/playback/scrubber.h"
 
 #include <QSpinBox>
 #include <QTemporaryDir>
@@ -27,6 +30,88 @@ class TestCalmSandbox : public LectureFixture {
 private slots:
     void init() { openSandbox(); }
     void cleanup() { dropWindow(); }
+
+    void anActionAfterBackGoesOnUnlessItWouldLoseAnother() {
+        const int sandbox = progress().branch.id;
+        click("write");
+        const std::size_t branches = progress().branches.size();
+        for (const char* name : {"run.back", "run.back", "run.back", "run.next", "watch"}) click(name);
+        QCOMPARE(progress().branch.id, sandbox);
+        QCOMPARE(progress().branches.size(), branches);
+        QVERIFY(!button("branch.back") && !button("branch.compare"));
+        QCOMPARE(progress().actions->size(), 2U);
+
+        const std::int64_t watch = progress().actions->back().before.step;
+        QVERIFY(clickUntil("run.back", [&] { return view().step <= watch; }));
+        clickPower(1);
+        QCOMPARE(progress().branch.parent, sandbox);
+    }
+
+    void theSliderIsLabeledWithWholeWords() {
+        for (const char* name : {"write", "watch", "lock"}) click(name);
+        const Stretches& stretches = part<Scrubber>().stretches();
+        for (const Stretch& stretch : stretches.all()) {
+            const QString whole = stretches.label(stretch, 2000, m_window->fontMetrics());
+            QVERIFY2(whole.contains(QRegularExpression("^[A-Z].*[a-z]{3}")), qPrintable(whole));
+            for (int room = 10; room < 300; room += 10) {
+                const QString label = stretches.label(stretch, room, m_window->fontMetrics());
+                QVERIFY2(label.isEmpty() || label == whole || whole.startsWith(label.chopped(1) + ' '),
+                         qPrintable(label));
+            }
+        }
+    }
+
+    void aNoteAheadIsNotLostToAnAction() {
+        const int sandbox = progress().branch.id;
+        click("write");
+        trigger("bookmark.toggle");
+        click("run.back");
+        clickPower(1);
+        QCOMPARE(progress().branch.parent, sandbox);
+    }
+
+    void theScissorsOnABorderHealOnlyThatBorder() {
+        showView("overview");
+        shell().bench.client.execute(
+            Partition{{{ServerId{1}, ServerId{2}}, {ServerId{3}, ServerId{4}}, {ServerId{5}}}});
+        rest();
+        clickOn({.kind = HitKind::Button, .server = ServerId{3}, .path = kHealBorder});
+        for (const LinkView& link : view().links) QCOMPARE(link.cutAB, link.a == ServerId{5} || link.b == ServerId{5});
+        click("undo");
+        QCOMPARE(networkSides(view()).size(), 3U);
+    }
+
+    void searchFindsACommandByTheWordsThatPeopleUse_data() {
+        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("command");
+        QTest::newRow("freeze") << "freeze a client" << "Freeze or thaw a client";
+        QTest::newRow("crash") << "crash a client" << "Crash a client";
+        QTest::newRow("create") << "create a znode" << "Create…";
+        QTest::newRow("delete") << "delete a znode" << "Delete…";
+        QTest::newRow("language") << "Chinese" << "简体中文";
+        QTest::newRow("theme") << "dark theme" << "Dark theme";
+    }
+    void searchFindsACommandByTheWordsThatPeopleUse() {
+        QFETCH(QString, words);
+        QFETCH(QString, command);
+        trigger("search");
+        const QWidget* search = m_window->findChild<SearchDialog*>();
+        QTest::keyClicks(search->findChild<QLineEdit*>(), words);
+        const QTreeWidgetItem* first = search->findChild<QTreeWidget*>()->currentItem();
+        QVERIFY2(first && first->text(1).endsWith(command), qPrintable(first ? first->text(1) : QString()));
+    }
+
+    void aClientIsFrozenAndCrashedFromSearch() {
+        click("write");
+        for (const bool isFrozen : {true, false}) {
+            action("fault.freezeClient").trigger();
+            chooseFromOpenMenu("C1");
+            QCOMPARE(client(1).frozen, isFrozen);
+        }
+        action("fault.crashClient").trigger();
+        chooseFromOpenMenu("C1");
+        QVERIFY(!client(1).alive);
+    }
 
     void aDeletedLockStaysDeletedWhenAllServersAreDown() {
         click("lock");

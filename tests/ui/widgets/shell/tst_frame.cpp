@@ -6,6 +6,7 @@
 #include "ui/widgets/playback/scrubber.h"
 
 #include <QAbstractScrollArea>
+#include <QDir>
 #include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
@@ -31,19 +32,30 @@ bool countsAsControl(const QWidget& widget) {
     return std::ranges::any_of(kinds, [&widget](const char* kind) { return widget.inherits(kind); });
 }
 
-/// `menu` and all of its submenus, as they are when they open.
-QList<QMenu*> menusFrom(QMenu& menu) {
+/// Returns the entries at all levels, as they are when the menu opens.
+QStringList pathsIn(QMenu& menu, const QString& above) {
     emit menu.aboutToShow();
-    QList<QMenu*> all{&menu};
-    for (const QAction* entry : menu.actions())
-        if (entry->menu()) all << menusFrom(*entry->menu());
-    return all;
+    QStringList paths;
+    for (const QAction* entry : menu.actions()) {
+        if (entry->isSeparator()) continue;
+        const QString path = above + " › " + entry->text();
+        paths << path;
+        if (entry->menu()) paths << pathsIn(*entry->menu(), path);
+    }
+    return paths;
 }
 
 }  // namespace
 
 class TestFrame : public WindowFixture {
     Q_OBJECT
+
+    QStringList pathsOfMenuBar() const {
+        QStringList paths;
+        for (const QAction* title : m_window->menuBar()->actions())
+            paths << pathsIn(*title->menu(), title->text().remove('&'));
+        return paths;
+    }
 
 private slots:
     void init() { makeWindow(kDesignSize); }
@@ -110,16 +122,48 @@ private slots:
         QCOMPARE(m_window->size(), kDesignSize);
     }
 
-    void thereAreSixShortMenus() {
+    void thereAreSixShortMenusWithTwoLevels() {
         goTo("branch");
         QCOMPARE(m_window->menuBar()->actions().size(), 6);
-        QList<QMenu*> menus;
-        for (const QAction* title : m_window->menuBar()->actions()) menus << menusFrom(*title->menu());
-        QVERIFY(menus.size() > 20);
-        for (const QMenu* menu : menus) {
-            const auto entries = std::ranges::count(menu->actions(), false, &QAction::isSeparator);
-            QVERIFY2(entries <= 15, qPrintable(menu->title()));
+        const QStringList paths = pathsOfMenuBar();
+        QVERIFY2(paths.size() <= 120, qPrintable(QString::number(paths.size())));
+        QMap<QString, int> entries;
+        for (const QString& path : paths) {
+            QVERIFY2(path.count(" › ") <= 2, qPrintable(path));
+            QVERIFY2(++entries[path.section(" › ", 0, -2)] <= 15, qPrintable(path));
         }
+    }
+
+    void theManualAndSearchNameOnlyPathsThatTheMenusHave() {
+        goTo("sandbox");
+        QStringList named;
+        for (const Actions::Command& command : shell().actions.commands()) named << command.path;
+        const QRegularExpression italicPath(R"(\*(\w+ › [^*]+)\*)");
+        QFileInfoList pages = QDir(ZAB_SOURCE_DIR "/docs").entryInfoList({"*.md"});
+        pages << QFileInfo(ZAB_SOURCE_DIR "/README.md");
+        for (const QFileInfo& page : pages) {
+            QFile file(page.filePath());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            for (const auto& match : italicPath.globalMatch(QString::fromUtf8(file.readAll()).simplified()))
+                named << match.captured(1);
+        }
+        named.removeAll("File › Copy link");  // Only the browser has it.
+        named = named.filter(QRegularExpression("^(File|View|Simulate|Lessons|Tools|Help) › "));
+        QVERIFY(named.size() > 100);
+        for (const QString& path : pathsOfMenuBar()) named.removeAll(path);
+        QCOMPARE(named.join('\n'), QString());
+    }
+
+    void aTurnedPhoneClosesItsMenuAndKeepsASlider() {
+        goTo("sandbox");
+        m_window->resize(375, 667);
+        rest();
+        QMenu& menu = shell().actions.menu("simulate");
+        menu.popup(m_window->mapToGlobal(QPoint(10, 10)));
+        m_window->resize(667, 375);
+        rest();
+        QVERIFY(!menu.isVisible());
+        QVERIFY(part<Scrubber>().isVisible() && part<Scrubber>().width() > 1.5 * part<Scrubber>().height());
     }
 
     void noKeyIsBoundTwice() {
