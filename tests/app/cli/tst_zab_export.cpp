@@ -111,16 +111,17 @@ private slots:
                  0);
         const QImage ofWebm(m_folder.filePath("first.png"));
         QCOMPARE(ofWebm.size(), ofGif.size());
-        // Both formats lose a little, but frames in another pixel format would have other colors everywhere.
-        int unlike = 0;
-        for (int y = 0; y < ofGif.height(); ++y)
-            for (int x = 0; x < ofGif.width(); ++x) {
-                const auto blueness = [&](const QImage& image) {
-                    return qBlue(image.pixel(x, y)) - qRed(image.pixel(x, y));
-                };
-                unlike += std::abs(blueness(ofWebm) - blueness(ofGif)) > 30 ? 1 : 0;
-            }
-        QVERIFY2(unlike < ofGif.width() * ofGif.height() / 25, qPrintable(QString::number(unlike)));
+        // Thin lines lose some of their color in a video, so only the colors of whole areas are compared.
+        const auto areasOf = [](const QImage& image) {
+            return image.convertToFormat(QImage::Format_RGB32)
+                .scaled(8, 8, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        };
+        const QImage wanted = areasOf(ofGif), found = areasOf(ofWebm);
+        for (int area = 0; area < 64; ++area) {
+            const QRgb a = wanted.pixel(area % 8, area / 8), b = found.pixel(area % 8, area / 8);
+            QVERIFY2(std::abs(qRed(a) - qRed(b)) + std::abs(qBlue(a) - qBlue(b)) < 12,
+                     qPrintable(QString::number(area)));
+        }
     }
 
     /// What ShiViz demands: a host's own count goes up by one with each of its events, and nobody knows of an event
