@@ -8,6 +8,7 @@
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/sandbox/card_popover.h"
@@ -16,6 +17,7 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QComboBox>
 #include <QLabel>
 #include <QRegularExpression>
 #include <QTabBar>
@@ -92,9 +94,11 @@ QString RepetitionChecks::surroundings() const {
     QDebug(&text) << m_computer.window().windowHandle()->size() << state.size << state.textPercent << state.presents
                   << state.classSize;
     if (const Plan* plan = m_computer.shell().part<LessonMenus>().plan()) text += plan->title;
-    // The filter, the progress, the console's lines and the views of a split belong to the user, and not to a run.
+    // The filter, the progress, the chosen plot, the console's lines and the views of a split belong to the user, and
+    // not to a run.
     const EventFilter& filter = m_computer.shell().bench.lens.filter();
     QDebug(&text) << qToUnderlying(filter.topic) << filter.server.value << filter.hideNoise;
+    text += QString::number(m_computer.shell().part<PlotPanel>().findChild<QComboBox*>()->currentIndex());
     if (state.isHome) text += StudyRecord::toFile();
     // A student who tests themselves is not asked the claims that they have judged.
     if (const Course* course = m_computer.shell().part<CourseLead>().shown();

@@ -84,6 +84,7 @@ void WorkChecks::watchNewWindow() {
     connect(&shell.documents, &Documents::stateChanged, this, [this] { m_hasNewFileState = true; });
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasNewFileState = false; });
     connect(&shell.documents, &Documents::opened, this, [this] { m_done.hasReplaced |= m_hasNewFileState; });
+    connect(&shell.documents, &Documents::startedAnew, this, [this] { m_claimVotes.clear(); });
     connect(&shell.documents, &Documents::saved, this, [this](const QString& path) { m_done.savedAs = path; });
     connect(&m_computer.stage(), &StageView::serverDropped, this, [this] { m_done.hasDragged = true; });
     connect(&shell.bench.feed, &TraceFeed::noticed, this,

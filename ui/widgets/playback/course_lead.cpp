@@ -32,7 +32,9 @@ CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .isEnabled = [this] { return interrupted() != nullptr; }},
                       [this] { resume(); });
     connect(&shell.documents, &Documents::startedAnew, this, [this] {
-        if (m_kept) m_kept->isOver = true;
+        if (!m_kept) return;
+        m_kept->isOver = true;
+        m_kept->votes.clear();  // They would show the next class the answers.
     });
     connect(&shell, &Shell::refreshed, this, &CourseLead::noteCaption);
     // The connection is queued, so that every feature has seen the batch before the key acts on it.
