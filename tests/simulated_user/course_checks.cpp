@@ -45,10 +45,12 @@ CourseChecks::State CourseChecks::state() const {
          << shell.mode.state().isBlank << m_computer.front().metaObject()->className();
     const bool isTold =
         std::ranges::any_of(shell.messages.all(), [](const UserMessage& one) { return !one.text.isEmpty(); });
+    // The page at the end of a course says that it is over, and has buttons instead of Next.
+    const bool hasNext = shell.actions.action("run.next").isEnabled() && !shell.mode.state().isPathEnd;
     return {placeIn(course.shown()),
             placeIn(course.interrupted()),
             isTold ? QString() : screen,
-            shell.actions.action("run.next").isEnabled(),
+            hasNext,
             shell.messages.find("recovery") != nullptr,
             shell.mode.state().wantsToStudy};
 }
