@@ -3,8 +3,8 @@
 #pragma once
 
 #include "engine/core/base/phrases.h"
-#include "engine/core/base/shuffle.h"
 #include "engine/simulator/lab/lab.h"
+#include "engine/teaching/quiz/shuffle.h"
 
 #include <functional>
 #include <optional>

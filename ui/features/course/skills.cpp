@@ -3,7 +3,7 @@
 
 #include "engine/core/base/check.h"
 #include "engine/core/base/kind_table.h"
-#include "engine/core/base/shuffle.h"
+#include "engine/teaching/quiz/shuffle.h"
 #include "ui/features/course/study_record.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/text_ids.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/practice.h"
 
-#include "engine/core/base/shuffle.h"
+#include "engine/teaching/quiz/shuffle.h"
 #include "ui/features/course/poll.h"
 #include "ui/widgets/playback/course_lead.h"
 #include "ui/widgets/questions/lesson_menus.h"

@@ -56,7 +56,7 @@ private slots:
 
     void whatAClientHasJustReadIsNotAsked() {
         const std::string behind =
-            kServing + "C2 connect S1\nC1 create /a 10\nrun 1s\ncut S1\nC1 set /a 20\nrun 50ms\n";
+            kServing + "C2 connect S1\nC1 create /a \"10\"\nrun 1s\ncut S1\nC1 set /a \"20\"\nrun 50ms\n";
         QCOMPARE(quizOf(played(behind), QuizKind::StaleRead, 1, english).outcome, Outcome::Asked);
         QCOMPARE(quizOf(played(behind + "C2 get /a\nrun 50ms\n"), QuizKind::StaleRead, 1, english).outcome,
                  Outcome::Unfit);
