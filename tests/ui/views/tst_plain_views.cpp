@@ -258,6 +258,7 @@ private slots:
                 if (cell->queue != 0 && !cell->shapes.empty())
                     cells[{qRound(cell->bounds.top()), cell->bounds.left()}] = cell->target.sequence;
             std::vector<std::uint64_t> numbers;
+            numbers.reserve(cells.size());
             for (const auto& [place, number] : cells) numbers.push_back(number);
             return numbers;
         };
@@ -267,7 +268,7 @@ private slots:
         // With their zxids, the messages are wider, and those at the end of the queue may be only counted.
         waiting.options.details = {};
         const std::vector<std::uint64_t> full = shownFromOutlet();
-        QVERIFY(full.size() >= 3 && std::ranges::equal(full | std::views::take(3), plain | std::views::take(3)));
+        QVERIFY(full.size() >= 3 && std::equal(plain.begin(), plain.begin() + 3, full.begin()));
     }
 };
 

@@ -114,7 +114,8 @@ QString Stretches::numberOf(const Stretch& stretch) const {
 
 QString Stretches::label(const Stretch& stretch, double room, const QFontMetrics& metrics) const {
     if (room < 3 * metrics.height()) return {};
-    const QString words = wordsOf(stretch), shown = metrics.elidedText(words, Qt::ElideRight, static_cast<int>(room));
+    const QString words = wordsOf(stretch);
+    QString shown = metrics.elidedText(words, Qt::ElideRight, static_cast<int>(room));
     const qsizetype cut = shown.size() - 1;
     if (shown == words || words[cut].script() == QChar::Script_Han) return shown;
     // Half a word, or only a name such as C1, would be a riddle.
