@@ -188,9 +188,8 @@ function(zab_group target name level)
     endforeach()
     target_sources(${target} PRIVATE ${compiled} ${headers})
     zab_optimization(options ${level})
-    # The groups that are cold anyway keep their options, so the second pass does not compile them again.
     # Without its optimized pixels, the window would be too slow to use.
-    if(ZAB_FIRST_PASS AND NOT level STREQUAL "COLD" AND NOT name STREQUAL "pixels")
+    if(ZAB_FIRST_PASS AND NOT name STREQUAL "pixels")
         zab_optimization(options COLD)
         list(APPEND options -DZAB_FIRST_PASS)
     endif()

@@ -17,7 +17,7 @@ FEDORA = "ID=fedora\nVERSION_ID=42\n"
 MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
 GB = 2**30
-HARMLESS_TOOLS = "awk bash cat cp dirname env find fold grep mkdir mktemp mv nice rm sed sleep sort tail tee touch tr xargs".split()
+HARMLESS_TOOLS = "awk bash cat chmod cp dirname env find fold grep ln mkdir mktemp mv nice rm sed sleep sort tail tee touch tr xargs".split()
 CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja build/edited-sources; printf "CMAKE_HOME_DIRECTORY:INTERNAL=%s\\nCMAKE_CXX_COMPILER:FILEPATH=%s\\n" "$PWD" "${CXX:-clang++}" >build/CMakeCache.txt; }'
 
 
@@ -377,14 +377,6 @@ class Build(unittest.TestCase):
         clone.lab("test")
         self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release"])
 
-    def test_clang_is_used_if_it_works_and_nothing_else_is_asked_for(self):
-        for code, variables, wanted in (0, {}, "clang++"), (1, {}, ""), (0, {"CXX": "g++"}, "g++"):
-            clone = Clone(self, FEDORA)
-            clone.fake("bin/clang++", f"cat >/dev/null; exit {code}")
-            clone.fake("bin/cmake", f'{CONFIGURES}\n[ "$1" = --build ] || echo "$CXX" >compiler')
-            self.assertEqual(clone.lab("test", **variables), 0, clone.said)
-            self.assertEqual((clone.top / "compiler").read_text().strip(), wanted)
-
     def test_a_few_edited_sources_are_compiled_alone(self):
         clone = Clone(self, FEDORA)
         listed = clone.top / "build/edited-sources"
@@ -405,15 +397,15 @@ class FirstWindow(unittest.TestCase):
     def setUp(self):
         self.clone = clone = Clone(self, FEDORA)
         (clone.top / "build/zablab").unlink()
-        for folder in "engine", "ui", "resources", "translations", "docs":
-            (clone.top / folder).mkdir()
+        clone.fake("bin/clang++", "cat >/dev/null")
         clone.fake("program", f'cd "{clone.top}"; echo "$* from PASS" >>shown; [ ! -f window ] || [ -n "$*" ] || . ./window')
-        clone.fake("bin/cmake", f"""case $1 in
-            -B) sed -i /FIRST_PASS/d build/CMakeCache.txt; echo "ZAB_FIRST_PASS:BOOL=${{3#*=}}" >>build/CMakeCache.txt ;;
-            --build) grep -q PASS:BOOL=ON build/CMakeCache.txt && pass=first || pass=optimized
+        clone.fake("bin/cmake", f"""case $* in
+            --build*) [ "$2" = build ] && pass=optimized || pass=first
                 [ $pass = first ] || {{ echo "$$ $(nice)" >optimizer; until [ -f go ]; do sleep 0.05; done; }}
-                for name in zablab zab; do rm -f build/$name; cp program build/$name; sed -i s/PASS/$pass/ build/$name; done ;;
-            *) {CONFIGURES} ;;
+                for name in zablab zab; do sed s/PASS/$pass/ program >"$2/new"; chmod +x "$2/new"; mv "$2/new" "$2/$name"; done ;;
+            *FIRST_PASS=ON*) mkdir -p "$4"; touch "$4/build.ninja"; echo "$CXX" >first-compiler
+                echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >"$4/CMakeCache.txt" ;;
+            *) echo "$CXX" >compiler; {CONFIGURES} ;;
             esac""")
 
     def start(self, window="", **variables):
@@ -429,19 +421,29 @@ class FirstWindow(unittest.TestCase):
             self.assertIn("optimizing while the window is open", self.clone.said)
             process, niceness = map(int, (self.clone.top / "optimizer").read_text().split())
             self.assertEqual(niceness, 19)
+            self.assertIn("from first", (self.clone.top / "build/zab").read_text())
             self.assertRaises(ProcessLookupError, os.kill, process, 0)
-        self.assertEqual(self.clone.calls("cmake -B"), [], "the second start went back to the first pass")
+        self.assertEqual(self.clone.calls("cmake --preset"), [], "the second start configured a build again")
 
     def test_later_starts_are_optimized(self):
-        self.start("touch go; while [ -f build/zablab-first-pass.wanted ]; do sleep 0.05; done")
+        self.start("touch go; until grep -q optimized build/zab; do sleep 0.05; done")
         self.assertEqual(self.start(), "optimized")
         self.assertNotIn("optimizing", self.clone.said)
+        self.assertFalse((self.clone.top / "build/first-pass").exists())
 
-    def test_a_changed_source_repeats_an_unfinished_first_pass(self):
-        self.start()
-        os.utime(self.clone.top / "build/zablab-first-pass", (0, 0))
-        self.assertEqual(self.start(), "first")
-        self.assertRegex(self.clone.calls("cmake --build")[0], "--target zablab$")
+    def test_only_the_first_pass_gets_clang(self):
+        (self.clone.top / "bin/clang++").rename(self.clone.top / "bin/clang++-22")
+        self.assertEqual(self.start("until [ -s optimizer ]; do sleep 0.05; done"), "first")
+        self.assertEqual((self.clone.top / "first-compiler").read_text(), "clang++-22\n")
+        self.assertEqual((self.clone.top / "compiler").read_text(), "\n")
+
+    def test_debian_installs_clang_for_the_first_pass_and_can_do_without(self):
+        (self.clone.top / "os-release").write_text(DEBIAN_12)
+        (self.clone.top / "bin/clang++").unlink()
+        (self.clone.top / "go").touch()
+        self.clone.fake("bin/apt-get", 'case $* in *clang-22*) exit 100; esac')
+        self.assertEqual(self.start(), "optimized")
+        self.assertIn("clang-22", self.clone.installed())
 
     def test_tests_get_the_optimized_programs(self):
         self.start()
@@ -450,9 +452,10 @@ class FirstWindow(unittest.TestCase):
         self.assertIn("from optimized", (self.clone.top / "build/zab").read_text())
         self.assertEqual(self.start(), "optimized")
 
-    def test_gcc_has_no_first_pass(self):
+    def test_an_old_clang_makes_no_first_pass(self):
+        self.clone.fake("bin/clang++", "cat >/dev/null; exit 1")
         (self.clone.top / "go").touch()
-        self.assertEqual(self.start(CXX="g++"), "optimized")
+        self.assertEqual(self.start(), "optimized")
 
     def test_the_exit_code_is_that_of_the_window(self):
         (self.clone.top / "window").write_text("exit 2")
