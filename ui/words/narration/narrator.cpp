@@ -40,12 +40,9 @@ QString Narrator::sentence(const Event& event, Voice voice) const {
 Naming Narrator::namingAt(EventId event, bool isShort) const {
     // The result may outlive this narrator, which is often a temporary.
     const auto clientOf = [&trace = m_trace, event](SessionId session) {
-        constexpr EventId kMostRead = 100'000;
-        for (EventId id = event; session && trace.has(id) && id > event - kMostRead; --id) {
-            const Event& e = trace.at(id);
-            if (e.kind == EventKind::ClientConnected && fields::Session{e}.session() == session)
-                return actorText(e.actor, trace);
-        }
+        const auto isIt = [session](const Event& e) { return session && fields::Session{e}.session() == session; };
+        if (const Event* opened = trace.newest({{EventKind::ClientConnected}, {}, event + 1}, isIt))
+            return actorText(opened->actor, trace);
         if (const ClientId asker = askerOfSession(session, trace, event)) return actorText(asker, trace);
         return operandText(session.value, OperandType::Session);
     };

@@ -45,13 +45,14 @@ QString ruleWords(const Event& event, const Trace& trace, const Naming& naming) 
     if (event.rule == RuleId::RecipeReadsAgain && !isFollowedByRequest(event, trace))
         sentence = QT_TRANSLATE_NOOP("RuleWords", "%A got %1, which woke it up at %T.");
     constexpr qsizetype kMostOperands = 6;
-    QStringList words;
-    const std::span<const Operand> operands = ruleInfo(event.rule).operands;
-    for (std::size_t i = 0; i < operands.size(); ++i)
-        words << spokenOperand(fields::all(event).at(i), operands[i].type, trace, naming);
-    words.resize(kMostOperands);
-    words << actorText(event.actor, trace) << actorText(event.peer, trace) << spokenPath(trace.text(event.text));
     QString pattern = QCoreApplication::translate("RuleWords", sentence);
+    QStringList words(kMostOperands);
+    const std::span<const Operand> operands = ruleInfo(event.rule).operands;
+    // Naming a session means a search through the trace, so only the operands that the sentence has are spoken.
+    for (std::size_t i = 0; i < operands.size(); ++i)
+        if (pattern.contains(u'%' + QString::number(i + 1)))
+            words[static_cast<qsizetype>(i)] = spokenOperand(fields::all(event).at(i), operands[i].type, trace, naming);
+    words << actorText(event.actor, trace) << actorText(event.peer, trace) << spokenPath(trace.text(event.text));
     pattern.replace(QLatin1String("%A"), QLatin1String("%7")).replace(QLatin1String("%P"), QLatin1String("%8"));
     return filled(pattern.replace(QLatin1String("%T"), QLatin1String("%9")), words);
 }
