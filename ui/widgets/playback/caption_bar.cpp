@@ -246,9 +246,9 @@ void CaptionBar::refresh() {
 
 void CaptionBar::sizeCaption(bool hasOptions) {
     const WindowLayout& layout = m_shell.mode.layout();
-    constexpr int kLettersOfView = 26, kMostLetters = 26;
+    constexpr int kLettersOfView = 26, kLeastLetters = 18, kMostLetters = 26;
     const int spare = m_shell.mode.state().size.width() - kLettersOfView * m_textPixels - 12;
-    setMinimumWidth(m_isSideways ? std::min(spare, kMostLetters * m_textPixels) : 0);
+    setMinimumWidth(m_isSideways ? std::clamp(spare, kLeastLetters * m_textPixels, kMostLetters * m_textPixels) : 0);
     setMaximumWidth(m_isSideways ? minimumWidth() : QWIDGETSIZE_MAX);
     // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
     const bool keepsRoom =

@@ -83,7 +83,12 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     : QDialog(&window), m_study(study), m_sum(new QLabel) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("My progress"));
-    QScrollArea* scroll = scrollingArea(makeMap(appearance));
+    // The sums scroll with the map, so that a low screen needs no second scrolling area around them.
+    auto* page = new QWidget;
+    auto* parts = new QVBoxLayout(page);
+    parts->setContentsMargins({});
+    parts->addWidget(m_sum);
+    parts->addWidget(makeMap(appearance), 1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QPushButton* save = buttons->addButton(tr("Save to a file…"), QDialogButtonBox::ResetRole);
     save->setAutoDefault(false);
@@ -96,8 +101,8 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     m_erase->setAutoDefault(false);
     m_sum->setWordWrap(true);
     auto* column = new QVBoxLayout(this);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons})
-        column->addWidget(part, part == scroll ? 1 : 0);
+    column->addWidget(scrollingArea(page), 1);
+    column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_erase, &QPushButton::clicked, this, &StudyMap::askToErase);
     showRecord();

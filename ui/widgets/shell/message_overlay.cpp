@@ -96,6 +96,7 @@ void MessageOverlay::setAnchor(QWidget& anchor, const WindowLayout& layout) {
     m_anchor = &anchor;
     anchor.installEventFilter(this);
     m_textPixels = layout.textPixels;
+    m_isOverPanel = !layout.hasPicture && !layout.home;
     m_hasRow = layout.hasMessageRow;
     m_rowHeight = layout.messageRowPixels;
     showMessages();
@@ -178,7 +179,8 @@ void MessageOverlay::placeBoxes() {
     if (!m_anchor) return;
     if (m_hasRow) return placeBoxesInRow();
     const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
-    const bool isRoomTaken = m_takesRoom || std::ranges::any_of(m_messages.all(), &UserMessage::takesRoom);
+    const bool allTakeRoom = m_takesRoom || m_isOverPanel;
+    const bool isRoomTaken = allTakeRoom || std::ranges::any_of(m_messages.all(), &UserMessage::takesRoom);
     const int inset = isRoomTaken ? 0 : std::min(m_inset, area.height() / 4);
     QRect room = area - (m_corner & Qt::AlignTop ? QMargins(0, inset, 0, 0) : QMargins(0, 0, 0, inset));
     int taken = 0;
@@ -189,7 +191,7 @@ void MessageOverlay::placeBoxes() {
             continue;
         }
         const QSize size = box.sizeWithin(area.size());
-        const bool takesRoom = m_takesRoom || message->takesRoom;
+        const bool takesRoom = allTakeRoom || message->takesRoom;
         const Qt::Alignment corner = takesRoom ? Qt::AlignTop | Qt::AlignHCenter : m_corner;
         box.setGeometry(QStyle::alignedRect(Qt::LeftToRight, corner, size, room));
         box.setVisible(size.height() <= room.height());

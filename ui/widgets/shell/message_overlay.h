@@ -42,6 +42,7 @@ private:
     QWidget& m_parent;
     QPointer<QWidget> m_anchor;
     int m_textPixels = 0;
+    bool m_isOverPanel = false;  ///< Nothing tells where a panel's buttons are, so no part of it may be covered.
     bool m_hasRow = false;
     int m_rowHeight = 0;  ///< The row keeps this height while empty, so that a message does not move the view.
     Coverage m_coverage;

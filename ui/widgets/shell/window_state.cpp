@@ -40,9 +40,11 @@ WindowLayout layoutFor(const WindowState& state) {
     const bool isPageForClass = layout.pathEnd || (layout.guide && state.isEntryPicked);
     layout.holdsClassPicture = layout.hasClassWindow && layout.home && !isPageForClass;
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
-    layout.isPhone = state.size.width() < 43 * layout.textPixels;
+    const bool isNarrow = state.size.width() < 43 * layout.textPixels;
+    const bool hasRoomSideways = state.size.width() >= std::max(38 * layout.textPixels, state.size.height());
+    layout.isPhone = isNarrow && !hasRoomSideways;
     constexpr int kLeastHeightOfDesktop = 450;
-    layout.isSmall = layout.isPhone || state.size.height() < kLeastHeightOfDesktop;
+    layout.isSmall = isNarrow || state.size.height() < kLeastHeightOfDesktop;
     layout.isSideways = layout.isSmall && !layout.isPhone && !layout.fullScreen;
     layout.menuBar = !layout.fullScreen && !layout.isSmall;
     if (layout.home) return layout;

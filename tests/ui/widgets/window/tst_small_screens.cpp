@@ -8,6 +8,7 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/sandbox/ensemble_panel.h"
 #include "ui/widgets/shell/dialog_pages.h"
 
 #include <QScrollArea>
@@ -28,6 +29,11 @@ class TestSmallScreens : public PathWindow {
     static bool scrolls(const QWidget* widget) {
         return widget &&
                (qobject_cast<const QScrollArea*>(widget) || (!widget->isWindow() && scrolls(widget->parentWidget())));
+    }
+    static bool isInScrolledArea(const QWidget& widget) {
+        const QWidget* parent = widget.isWindow() ? nullptr : widget.parentWidget();
+        const auto* area = qobject_cast<const QScrollArea*>(parent);
+        return parent && ((area && area->verticalScrollBar()->maximum() > 0) || isInScrolledArea(*parent));
     }
     static bool isTextCut(const QWidget& widget) {
         if (const auto* tile = qobject_cast<const OptionTile*>(&widget)) return tile->isTextCut();
@@ -74,6 +80,8 @@ class TestSmallScreens : public PathWindow {
                                 qobject_cast<const QLabel*>(widget);
             const auto* area = qobject_cast<const QScrollArea*>(widget);
             if (area && area->horizontalScrollBar()->maximum() > 0) faults << nameOf(*widget) + " is too wide";
+            if (area && area->verticalScrollBar()->maximum() > 0 && isInScrolledArea(*area))
+                faults << nameOf(top) + " has one scrolling area inside another";
             if (widget->inherits("QCustomPlot") && widget->height() < 5 * widget->fontMetrics().height())
                 faults << widget->accessibleName() + " has no room for its axes";
             const auto* table = qobject_cast<const QTableView*>(widget);
@@ -202,6 +210,25 @@ private slots:
             trigger(id);
             look(id);
         }
+    }
+
+    void theHintAboutARefusedTableLeavesCancelFree() {
+        trigger("sandbox.setUp");
+        press(Qt::Key_Down);
+        QTest::keyClicks(m_window->focusWidget(), "x");
+        press(Qt::Key_Tab);
+        QTest::mouseClick(&part<CaptionBar>(), Qt::LeftButton);
+        QVERIFY(message("ensemble").contains(QCoreApplication::translate("zab::EnsembleForm", "Cancel")));
+        look("refused-table");
+        const auto* cancel = part<EnsemblePanel>().findChild<QWidget*>("back");
+        QCOMPARE(m_window->childAt(cancel->mapTo(m_window.get(), cancel->rect().center())), cancel);
+    }
+
+    void aNarrowLowWindowHasItsOptionsBesideThePicture() {
+        m_window->resize(m_size = {560, 400});
+        trigger("lesson.0");
+        QVERIFY(poll().takesVotes());
+        look("narrow-and-low");
     }
 
     void aChosenPanelTakesThePlaceOfTheDetails() {
