@@ -217,38 +217,32 @@ void FaultActions::popUp(QMenu* menu) {
 }
 
 void FaultActions::onServer(bool mustRun, const std::function<Command(const ServerView&)>& make) {
-    LabClient& client = m_shell.bench.client;
-    const Selection& selected = m_shell.bench.lens.selection();
-    std::vector<const ServerView*> fitting;
+    std::vector<Target> targets;
     for (const ServerView& server : m_shell.bench.feed.view()->servers) {
         if (isRunning(server) != mustRun) continue;
-        if (selected == Selection::ofServer(server.id)) return client.execute(make(server));
-        fitting.push_back(&server);
+        const QString name = actorText(server.id, m_shell.bench.feed.myIds());
+        const bool leads = mustRun && server.state == ServerState::Leading;
+        targets.push_back({Selection::ofServer(server.id), leads ? tr("%1 (leader)").arg(name) : name, make(server)});
     }
-    if (fitting.empty())
-        return m_shell.messages.confirm(mustRun ? tr("No server is running.") : tr("All servers are running."));
-    auto* menu = new QMenu(&m_shell.window);
-    for (const ServerView* server : fitting) {
-        const QString name = actorText(server->id, m_shell.bench.feed.myIds());
-        const bool leads = mustRun && server->state == ServerState::Leading;
-        menu->addAction(leads ? tr("%1 (leader)").arg(name) : name, this,
-                        [&client, command = make(*server)] { client.execute(command); });
-    }
-    popUp(menu);
+    chooseAmong(targets, mustRun ? tr("No server is running.") : tr("All servers are running."));
 }
 
 void FaultActions::onClient(const std::function<Command(const ClientView&)>& make) {
+    std::vector<Target> targets;
+    for (const ClientView& client : m_shell.bench.feed.view()->clients)
+        if (client.alive && !isRealClient(client.id))
+            targets.push_back({Selection::ofClient(client.id), actorText(client.id), make(client)});
+    chooseAmong(targets, tr("No client is running."));
+}
+
+void FaultActions::chooseAmong(const std::vector<Target>& targets, const QString& nobody) {
+    if (targets.empty()) return m_shell.messages.confirm(nobody);
     LabClient& lab = m_shell.bench.client;
-    std::vector<const ClientView*> running;
-    for (const ClientView& client : m_shell.bench.feed.view()->clients) {
-        if (!client.alive || isRealClient(client.id)) continue;
-        if (m_shell.bench.lens.selection() == Selection::ofClient(client.id)) return lab.execute(make(client));
-        running.push_back(&client);
-    }
-    if (running.empty()) return m_shell.messages.confirm(tr("No client is running."));
+    const auto selected = std::ranges::find(targets, m_shell.bench.lens.selection(), &Target::selection);
+    if (selected != targets.end()) return lab.execute(selected->command);
     auto* menu = new QMenu(&m_shell.window);
-    for (const ClientView* client : running)
-        menu->addAction(actorText(client->id), this, [&lab, command = make(*client)] { lab.execute(command); });
+    for (const Target& target : targets)
+        menu->addAction(target.name, this, [&lab, command = target.command] { lab.execute(command); });
     popUp(menu);
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/world/command.h"
+#include "ui/models/lens/lens.h"
 
 #include <QObject>
 
@@ -21,6 +22,12 @@ public:
     explicit FaultActions(Shell& shell);
 
 private:
+    struct Target {
+        Selection selection;
+        QString name;
+        Command command;
+    };
+
     void addServerFaults();
     void addClientFaults();
     void addLinkFaults();
@@ -29,6 +36,8 @@ private:
     void addPacketFaults();
     void onServer(bool mustRun, const std::function<Command(const ServerView&)>& make);
     void onClient(const std::function<Command(const ClientView&)>& make);
+    /// Acts on the selected target, and otherwise asks which one. If there is none, it says `nobody`.
+    void chooseAmong(const std::vector<Target>& targets, const QString& nobody);
     void cutLink();
     void askForLink();
     void popUp(QMenu* menu);

@@ -25,6 +25,7 @@ QString withoutMnemonic(QString title) {
 QString keysOf(const QAction& action) {
     QStringList keys;
     for (const QKeySequence& key : action.shortcuts()) keys << key.toString(QKeySequence::NativeText);
+    keys.removeDuplicates();  // Chinese has one name for Return and Enter.
     return keys.join(QLatin1String(action.shortcut().count() > 1 ? "; " : ", "));  // Two-key sequences contain commas.
 }
 
