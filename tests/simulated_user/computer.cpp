@@ -99,6 +99,11 @@ QByteArray Computer::journal() const {
     return file.readAll();
 }
 
+std::string Computer::journalView() const {
+    QFile file(m_journalPath.left(m_journalPath.lastIndexOf(u'.')) + ".view");
+    return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
+}
+
 qsizetype Computer::journalCount() { return journalFolder().entryList({"*.lab"}).size(); }
 
 bool Computer::showsPicture() {

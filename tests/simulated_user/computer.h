@@ -47,6 +47,7 @@ public:
     bool isAtRest() const;
     /// Returns the document as the journal has it now.
     QByteArray journal() const;
+    std::string journalView() const;
     /// Returns how many programs have a journal, killed ones included.
     static qsizetype journalCount();
     /// Paints what has asked for it, and returns whether the screen then shows the picture as it is now.

@@ -5,6 +5,7 @@
 #include "engine/runs/document/document.h"
 #include "engine/runs/playback/own_questions.h"
 #include "tests/simulated_user/gesture.h"
+#include "ui/models/lens/view_state.h"
 
 #include <QDebug>
 
@@ -64,7 +65,7 @@ QString originOf(const BranchInfo& branch, const std::vector<BranchInfo>& all) {
 
 }  // namespace
 
-Work Work::of(const std::vector<BranchInfo>& all, const LectureOutline& outline) {
+Work Work::of(const std::vector<BranchInfo>& all, const LectureOutline& outline, const std::string& claimVotes) {
     Work work;
     for (const BranchInfo& branch : all) {
         addBranch(work, branch);
@@ -83,17 +84,18 @@ Work Work::of(const std::vector<BranchInfo>& all, const LectureOutline& outline)
         if (!stop.details.note.empty()) work.texts.insert(typed(stop.details.note));
     }
     if (!outline.empty()) work.branches << work.stops.join(", ");
+    if (!claimVotes.empty()) work.branches << typed(claimVotes);
     return work;
 }
 
-QStringList Work::branchesIn(const QByteArray& text) {
+QStringList Work::branchesIn(const QByteArray& text, const std::optional<std::string>& view) {
     const auto parsed = parseDocument(text.toStdString(), "saved.lab");
     const auto* document = std::get_if<Document>(&parsed);
     if (!document || document->damage) giveUp("ZabLab cannot read its own file", QString::fromUtf8(text.left(400)));
     std::vector<BranchInfo> all;
     all.reserve(document->futures.size());
     for (const SavedFuture& branch : document->futures) all.push_back(branch.info);
-    return of(all, document->outline).branches;
+    return of(all, document->outline, parseView(view.value_or(document->view), 0).votes).branches;
 }
 
 QString Work::lectureText() const {

@@ -35,9 +35,10 @@ struct Work {
     QStringList contents;
     QStringList tree;  ///< This says of each branch where it comes from.
 
-    static Work of(const std::vector<BranchInfo>& all, const LectureOutline& outline);
-    /// The lecture of a file is known only once its runs have been played.
-    static QStringList branchesIn(const QByteArray& text);
+    static Work of(const std::vector<BranchInfo>& all, const LectureOutline& outline,
+                   const std::string& claimVotes = {});
+    /// The lecture of a file is known only once its runs have been played. A journal has its view in another file.
+    static QStringList branchesIn(const QByteArray& text, const std::optional<std::string>& view = {});
 
     /// Returns the examples in their order, with their questions and the actions that answer them.
     QString lectureText() const;

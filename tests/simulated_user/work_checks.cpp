@@ -84,7 +84,7 @@ void WorkChecks::watchNewWindow() {
     connect(&shell.documents, &Documents::stateChanged, this, [this] { m_hasNewFileState = true; });
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasNewFileState = false; });
     connect(&shell.documents, &Documents::opened, this, [this] { m_done.hasReplaced |= m_hasNewFileState; });
-    connect(&shell.documents, &Documents::startedAnew, this, [this] { m_claimVotes.clear(); });
+    connect(&shell.documents, &Documents::replaced, this, [this] { m_claimVotes.clear(); });
     connect(&shell.documents, &Documents::saved, this, [this](const QString& path) { m_done.savedAs = path; });
     connect(&m_computer.stage(), &StageView::serverDropped, this, [this] { m_done.hasDragged = true; });
     connect(&shell.bench.feed, &TraceFeed::noticed, this,
@@ -94,7 +94,7 @@ void WorkChecks::watchNewWindow() {
 
 WorkChecks::State WorkChecks::state(bool hasRested) const {
     const Progress& progress = m_computer.progress();
-    State now{.work = Work::of(progress.branches, progress.outline),
+    State now{.work = Work::of(progress.branches, progress.outline, m_computer.shell().documents.claimVotes()),
               .branch = progress.branch.id,
               .step = m_computer.feed().view()->step,
               .run = m_computer.window().client().run()};
@@ -400,7 +400,8 @@ void WorkChecks::checkSaving(const State& now, bool hasRested) {
     if (!m_computer.window().isVisible() && documents.isModified() && !m_done.hasDiscarded && m_done.gestures > 0)
         reportFault("ZabLab has quit with unsaved work");
     if (hasRested && !m_computer.shell().showsReal())
-        expectEqual("The journal lacks some of the work", Work::branchesIn(m_computer.journal()).join(" | "),
+        expectEqual("The journal lacks some of the work",
+                    Work::branchesIn(m_computer.journal(), m_computer.journalView()).join(" | "),
                     now.work.branches.join(" | "));
 }
 

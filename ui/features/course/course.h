@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A course is an ordered list of stops, the place in it, and the votes. It has no widgets, and one pure function says
-// what a key does in it.
+// A course is an ordered list of stops and the place in it. It has no widgets, and one pure function says what a key
+// does in it.
 #pragma once
 
 #include "ui/features/course/skills.h"
@@ -38,6 +38,9 @@ struct StopVotes {
     bool operator==(const StopVotes&) const = default;
 };
 
+/// The key is the id of the stop, so a claim has the same votes in every course.
+using ClaimVotes = std::map<QString, StopVotes>;
+
 /// A clicker sends Next and Back. The arrow keys take single steps, but they too lead from an answer to the next stop.
 enum class CourseKey : std::uint8_t { Next, Step, Back, StepBack };
 
@@ -57,7 +60,6 @@ struct Course {
     std::vector<CourseStop> stops = {};
     std::size_t place = 0;
     const Plan* path = nullptr;  ///< The lessons are those of this hour.
-    std::map<QString, StopVotes> votes = {};
     /// This key came before the engine had answered the one before.
     std::optional<CourseKey> waitingKey = {};
     bool isOver = false;
@@ -102,7 +104,7 @@ struct CourseMove {
     CourseRequest request = CourseRequest::Nothing;
 };
 
-/// A key may move the place, but it never changes the stops or the votes.
+/// A key may move the place, but it never changes the stops.
 CourseMove afterKey(Course course, const RunAtStop& run, CourseKey key);
 /// Goes to the next stop, or to the end, whether the present one is answered or not.
 CourseMove afterLeavingStop(Course course);

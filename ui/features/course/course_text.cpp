@@ -94,17 +94,10 @@ std::optional<CourseStop> stopOfJson(const QJsonValue& json) {
 QJsonObject jsonOfCourse(const Course& course) {
     QJsonArray stops;
     for (const CourseStop& stop : course.stops) stops << jsonOfStop(stop, &stop == &course.stop());
-    QJsonObject votes;
-    for (const auto& [id, given] : course.votes) {
-        QJsonArray counts;
-        for (const int count : given.counts) counts << count;
-        votes[id] = QJsonObject{{"counts", counts}, {"closed", given.isClosed}};
-    }
     return {{"kind", kCourseKinds.at(static_cast<std::size_t>(course.kind))},
             {"stops", stops},
             {"place", static_cast<int>(course.place)},
             {"path", course.path ? course.path->pathId : ""},
-            {"votes", votes},
             {"over", course.isOver}};
 }
 
@@ -123,11 +116,6 @@ std::optional<Course> courseOfJson(const QJsonValue& json) {
     }
     for (const Plan& path : coursePaths())
         if (json[u"path"].toString() == QLatin1String(path.pathId)) course.path = &path;
-    for (const QString& id : json[u"votes"].toObject().keys()) {
-        const QJsonValue given = json[u"votes"][id];
-        StopVotes& votes = course.votes[id] = {.isClosed = given[u"closed"].toBool()};
-        for (const auto& count : given[u"counts"].toArray()) votes.counts.push_back(count.toInt());
-    }
     return hasPlace ? std::optional(std::move(course)) : std::nullopt;
 }
 
@@ -146,6 +134,24 @@ std::vector<Course> coursesOfText(const QByteArray& text) {
     for (const auto& stored : json[u"courses"].toArray())
         if (std::optional<Course> course = courseOfJson(stored)) courses.push_back(std::move(*course));
     return courses;
+}
+
+std::string textOfVotes(const ClaimVotes& votes) {
+    QJsonObject all;
+    for (const auto& [id, given] : votes) {
+        QJsonArray counts;
+        for (const int count : given.counts) counts << count;
+        if (std::ranges::any_of(given.counts, std::identity())) all[id] = counts;
+    }
+    return all.isEmpty() ? std::string() : QJsonDocument(all).toJson(QJsonDocument::Compact).toStdString();
+}
+
+ClaimVotes votesOfText(const std::string& text) {
+    const QJsonObject all = QJsonDocument::fromJson(QByteArray::fromStdString(text)).object();
+    ClaimVotes votes;
+    for (const QString& id : all.keys())
+        for (const auto& count : all[id].toArray()) votes[id].counts.push_back(count.toInt());
+    return votes;
 }
 
 }  // namespace zab

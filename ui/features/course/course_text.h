@@ -10,4 +10,8 @@ QByteArray textOfCourses(const std::vector<Course>& courses);
 /// A stop that this release does not have is left out, and so is a course whose present stop it is.
 std::vector<Course> coursesOfText(const QByteArray& text);
 
+/// Only the counts are stored, so the next class is asked before it sees an answer. Without votes, the text is empty.
+std::string textOfVotes(const ClaimVotes& votes);
+ClaimVotes votesOfText(const std::string& text);
+
 }  // namespace zab

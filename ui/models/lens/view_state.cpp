@@ -110,6 +110,7 @@ private:
         if (word == "entry") view.entry = text();
         if (word == "asks") view.asked = asked();
         if (word == "courses") view.courses = text();
+        if (word == "votes") view.votes = text();
         if (word == "panel") view.panel = text();
         if (word == "axis")
             view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
@@ -153,6 +154,7 @@ std::string formatView(const ViewState& view) {
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (!view.entry.empty()) add("entry", asOneWord(view.entry));
     if (!view.courses.empty()) add("courses", asOneWord(view.courses));
+    if (!view.votes.empty()) add("votes", asOneWord(view.votes));
     if (const std::optional<ViewState::Asked>& asked = view.asked) {
         add("asks", asOneWord(asked->text));
         for (const RunPlace place : {asked->start, asked->cursor}) words << number(place.step) << number(place.time.us);

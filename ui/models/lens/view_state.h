@@ -39,6 +39,7 @@ struct ViewState {
     std::string panel;             ///< in the bottom drawer: "timeline"; empty: the drawer is closed
     std::string entry;             ///< the id of the study guide's entry that has opened the run
     std::string courses;           ///< Only a journal has these, as course_text.h writes them.
+    std::string votes;             ///< These are the votes on claims. A share code has none.
     bool details = false;          ///< the details drawer is open
     bool showsEverything = false;  ///< also the details that the lesson leaves out
     std::optional<Axis> axis;

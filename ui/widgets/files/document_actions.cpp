@@ -33,6 +33,8 @@ QString titleOfShown(const Document& document) {
     return hasTitle ? QCoreApplication::translate("Lesson", shown.script->title.c_str()) : branchName(shown);
 }
 
+bool hasVotesOnClaims(const Document& document) { return !parseView(document.view, 0).votes.empty(); }
+
 /// A document does not say which file its lesson came from, but the course knows its lessons by that.
 void nameShippedLesson(Document& document) {
     std::shared_ptr<const Script>& lesson = document.futures.front().info.script;
@@ -147,7 +149,9 @@ void DocumentActions::keepJournal(const QString& folder) {
                     m_bench.client.post(KeepJournal{write});
                 });  // The delay queues this request after the one that opens the document.
             });
-    const auto hasPlace = [](const Document& document) { return !parseView(document.view, 0).courses.empty(); };
+    const auto hasPlace = [](const Document& document) {
+        return !parseView(document.view, 0).courses.empty() || hasVotesOnClaims(document);
+    };
     m_orphans = m_journal->orphans(tr("Your lesson draft").toStdString(), hasPlace);
     offerOrphan();
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
@@ -155,15 +159,20 @@ void DocumentActions::keepJournal(const QString& folder) {
     keepViewInJournal();
 }
 
-// The view can change with every frame, so it is written only a few times a second.
+// The view can change with every frame, so it is written only a few times a second. The votes in it do not wait.
 void DocumentActions::keepViewInJournal() {
     constexpr int kRestMs = 300;
     auto* timer = new QTimer(this);
     timer->setSingleShot(true);
-    timer->callOnTimeout(this, [this] {
+    const auto write = [this] {
         ViewState view = m_shell.viewState();
         view.courses = m_shell.part<CourseLead>().text();
+        view.votes = m_documents.claimVotes();
         if (!m_shell.showsReal()) m_journal->setView(formatView(view));
+    };
+    timer->callOnTimeout(this, write);
+    connect(&m_documents, &Documents::stateChanged, this, [this, write, votes = std::string()]() mutable {
+        if (std::exchange(votes, m_documents.claimVotes()) != m_documents.claimVotes()) write();
     });
     const auto writeSoon = [timer] {
         if (!timer->isActive()) timer->start(kRestMs);
@@ -177,7 +186,8 @@ bool DocumentActions::resumeJournal(const QString& name, bool onlyIfWorked) {
     const auto isOwn = [&name](const Journal::Orphan& orphan) { return QFileInfo(orphan.stem).fileName() == name; };
     std::erase_if(m_orphans, [&](const Journal::Orphan& orphan) {
         const auto hasWork = [](const SavedFuture& branch) { return branch.info.hasWork(); };
-        const bool isWorked = !orphan.document.outline.empty() || std::ranges::any_of(orphan.document.futures, hasWork);
+        const bool isWorked = !orphan.document.outline.empty() || hasVotesOnClaims(orphan.document) ||
+                              std::ranges::any_of(orphan.document.futures, hasWork);
         if ((isOwn(orphan) && !onlyIfWorked) || isWorked) return false;
         orphan.discard();
         return true;

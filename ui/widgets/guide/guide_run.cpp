@@ -172,8 +172,7 @@ void GuideRun::askClaim() {
         asked = Poll::Claim{Asking{m_question, isAtVerdict ? Asking::Stage::Revealed : stage}};
         if (const std::optional<Truth> other = m_entry->grade.value_or(ClaimGrade()).alsoAccepted)
             asked->alsoAccepted = static_cast<std::size_t>(*other);
-        if (const auto earlier = course->votes.find(idOf(m_entry)); earlier != course->votes.end())
-            asked->earlier = earlier->second;
+        asked->earlier = m_course.votesOn(m_entry);
     }
     Poll& poll = m_shell.part<Poll>();
     poll.setClaim(asked);

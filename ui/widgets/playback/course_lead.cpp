@@ -32,10 +32,10 @@ CourseLead::CourseLead(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .isEnabled = [this] { return interrupted() != nullptr; }},
                       [this] { resume(); });
     connect(&shell.documents, &Documents::startedAnew, this, [this] {
-        if (!m_kept) return;
-        m_kept->isOver = true;
-        m_kept->votes.clear();  // They would show the next class the answers.
+        if (m_kept) m_kept->isOver = true;
     });
+    connect(&shell.documents, &Documents::replaced, this,
+            [this] { m_votes = votesOfText(m_shell.documents.claimVotes()); });
     connect(&shell, &Shell::refreshed, this, &CourseLead::noteCaption);
     // The connection is queued, so that every feature has seen the batch before the key acts on it.
     connect(&shell, &Shell::refreshed, this, &CourseLead::releaseKey, Qt::QueuedConnection);
@@ -89,9 +89,8 @@ Course& CourseLead::hold(Course course) {
 void CourseLead::setLecture(std::optional<Course> lecture) { m_lecture = std::move(lecture); }
 
 void CourseLead::join(Course course) {
-    const auto hasVotes = [](const auto& stop) { return std::ranges::any_of(stop.second.counts, std::identity()); };
-    if (m_kept && course.kind != Course::Kind::Lecture)
-        std::ranges::copy_if(m_kept->votes, std::inserter(course.votes, course.votes.end()), hasVotes);
+    // A new start asks again wherever nobody has voted.
+    std::erase_if(m_votes, [](const auto& stop) { return std::ranges::none_of(stop.second.counts, std::identity()); });
     hold(std::move(course));
 }
 
@@ -161,7 +160,13 @@ void CourseLead::releaseKey() {
 void CourseLead::noteVotes(const StopVotes& votes) {
     const Course* course = shown();
     if (!course) return;
-    if (std::optional<Course>& slot = slotOf(*course)) slot->votes[idOf(slot->stop())] = votes;
+    m_votes[idOf(course->stop())] = votes;
+    m_shell.documents.setClaimVotes(textOfVotes(m_votes));
+}
+
+StopVotes CourseLead::votesOn(const CourseStop& stop) const {
+    const auto found = m_votes.find(idOf(stop));
+    return found == m_votes.end() ? StopVotes() : found->second;
 }
 
 std::string CourseLead::text() const {

@@ -39,7 +39,7 @@ public:
     /// Outside any course, a key asks `make` for one that begins at the end of the shown lesson.
     void setCourseOfLesson(std::function<std::optional<Course>()> make) { m_courseOfLesson = std::move(make); }
 
-    /// Opens the course at its place. The votes on a stop are kept from one course to the next.
+    /// Opens the course at its place.
     void begin(Course course);
     /// Does the same for a course whose stop is already on the screen.
     void join(Course course);
@@ -52,6 +52,7 @@ public:
     /// Returns from a side trip.
     void resume();
     void noteVotes(const StopVotes& votes);
+    StopVotes votesOn(const CourseStop& stop) const;
 
     /// Returns the course whose stop is on the screen, or nullptr.
     const Course* shown() const;
@@ -90,6 +91,7 @@ private:
     std::function<std::optional<Course>()> m_courseOfLesson;
     /// A passing course is a side trip too, so it leaves the others alone. A lecture outlasts any other course.
     std::optional<Course> m_kept, m_lecture, m_passing;
+    ClaimVotes m_votes;
     bool m_isLectureNewer = false;
     int m_captionOfLecture = 1;  ///< A side trip returns to this caption of a lesson.
 };

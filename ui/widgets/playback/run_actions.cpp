@@ -228,6 +228,7 @@ void RunActions::goOn() {
         shown.playing && shown.branch.tells && shown.beat < shown.beats && (awaitsAnswer || playsToCaptions());
     if (skips) m_shell.bench.client.ask(SeekToCaption{shown.beat + 1});
     else if (playsToCaptions()) m_shell.bench.client.ask(PlayToCaption{});
+    else if (awaitsAnswer && m_size == Step::Vote && m_shell.mode.layout().view == "election") stepForwardInRun();
     else m_shell.bench.client.ask(GoOn{engineSize()});
 }
 

@@ -12,6 +12,7 @@
 #include "ui/features/files/lab_file.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/models/property_model.h"
+#include "ui/models/lens/view_state.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/own_translations.h"
 #include "ui/words/text/text_ids.h"
@@ -177,6 +178,7 @@ void Documents::replaceBy(Document document, const QString& path) {
     const std::string view = document.view;
     m_name = QString::fromStdString(document.futures.front().info.script->file);
     useOwnTranslations(scriptOfAll(document));
+    m_claimVotes = parseView(view, 0).votes;
     setSaved(path, document);
     m_bench.client.openDocument(std::move(document));
     emit replaced();
@@ -275,9 +277,17 @@ void Documents::setSaved(const QString& path, const Document& document) {
     m_knownAt = QFileInfo(path).lastModified();
     m_saved.clear();
     m_savedOutline = document.outline;
+    m_savedClaimVotes = parseView(document.view, 0).votes;
     for (const SavedFuture& future : document.futures)
         if (future.info.hasWork()) m_saved.push_back(future.info);
     m_isModified = false;
+    emit stateChanged();
+}
+
+void Documents::setClaimVotes(std::string votes) {
+    if (votes == m_claimVotes) return;
+    m_claimVotes = std::move(votes);
+    lookForChanges();
     emit stateChanged();
 }
 
@@ -287,7 +297,8 @@ void Documents::lookForChanges() {
     std::vector<const BranchInfo*> worked;
     for (const BranchInfo& branch : m_bench.feed.progress().branches)
         if (branch.hasWork()) worked.push_back(&branch);
-    const bool isModified = !std::ranges::equal(worked, m_saved, isSame) || !isSameLecture(m_bench.feed.progress().outline, m_savedOutline);
+    const bool isModified = !std::ranges::equal(worked, m_saved, isSame) || !isSameLecture(m_bench.feed.progress().outline, m_savedOutline) ||
+                            m_claimVotes != m_savedClaimVotes;
     if (std::exchange(m_isModified, isModified) != isModified) emit stateChanged();
 }
 

@@ -96,6 +96,9 @@ public:
     /// It is asked before changes would be lost, and calls what it is given if they may be. Without one they are.
     void setGuard(std::function<void(std::function<void()>)> guard) { m_guard = std::move(guard); }
     void setViewSource(std::function<std::string()> view) { m_view = std::move(view); }
+    /// A claim's run is replaced by the next one, so no branch can hold its votes. They are saved with the view.
+    const std::string& claimVotes() const { return m_claimVotes; }
+    void setClaimVotes(std::string votes);
     QStringList recentFiles() const;
     QString name() const { return m_name; }
 
@@ -137,6 +140,7 @@ private:
     QDateTime m_knownAt;
     std::vector<BranchInfo> m_saved;   ///< those with work in them, as the file has them
     LectureOutline m_savedOutline;
+    std::string m_claimVotes, m_savedClaimVotes;
     bool m_isModified = false;
     std::function<void(std::function<void()>)> m_guard;
     std::function<std::string()> m_view;

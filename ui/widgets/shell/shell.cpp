@@ -31,6 +31,14 @@ bool isLesson(const BranchInfo& branch) {
 UserMessage hintAtRest(const Notice& notice, const Shell& shell) {
     const Progress& progress = shell.progress();
     UserMessage hint{"run", placedSentence(notice.text), UserMessage::Level::Hint, UserMessage::Until::NextRequest};
+    const auto changesServer = [](const PacketView& packet) {
+        using enum MessageType;
+        return !packet.held && (packet.type == Proposal || packet.type == Commit || packet.type == Inform);
+    };
+    if (std::ranges::any_of(shell.bench.feed.view()->packets, changesServer)) {
+        hint.text = Shell::tr("No step remains. Click Play to deliver the messages that are still in flight.");
+        return hint;
+    }
     if (progress.attempt) {
         hint.text = Shell::tr("Nothing else will change on its own. Make a move, or start over.");
         return hint;
@@ -123,7 +131,11 @@ void Shell::connectDocuments() {
         messages.withdraw("document");
         messages.confirm(tr("Saved as %1").arg(shownPath(path)));
     });
-    documents.setViewSource([this] { return formatView(viewState()); });
+    documents.setViewSource([this] {
+        ViewState view = viewState();
+        view.votes = documents.claimVotes();
+        return formatView(view);
+    });
 }
 
 // These connections come last, so that every feature has seen a batch before the actions ask it about its state.

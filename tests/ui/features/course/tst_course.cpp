@@ -27,7 +27,6 @@ class TestCourse : public QObject {
         Course course = courseOfNote({});
         course.stops.resize(3);
         course.place = static_cast<std::size_t>(place);
-        course.votes[idOf(course.stops[0])] = {{4, 0, 9}, true};
         return course;
     }
     static QByteArray withoutPlace(Course course) {

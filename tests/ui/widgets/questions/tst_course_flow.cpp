@@ -44,7 +44,9 @@ class TestCourseFlow : public PathWindow {
         shell().documents.fetchText([&run](const QByteArray& text) { run = text.mid(text.indexOf("\nfuture")); });
         QVERIFY(QTest::qWaitFor([&run] { return !run.isEmpty(); }, tests::kHangMs));
         const QByteArray place = QByteArray::fromStdString(part<CourseLead>().text()).toPercentEncoding("/");
-        QVERIFY(QTest::qWaitFor([&] { return isInJournal(place) && isInJournal(run); }, tests::kHangMs));
+        const QByteArray votes = QByteArray::fromStdString(shell().documents.claimVotes()).toPercentEncoding("/");
+        QVERIFY(QTest::qWaitFor([&] { return isInJournal(place) && isInJournal(votes) && isInJournal(run); },
+                                tests::kHangMs));
         auto left = std::make_unique<QTemporaryDir>();
         for (const QFileInfo& one : QDir(m_journal->path()).entryInfoList(QDir::Files))
             if (one.suffix() != "lock") QVERIFY(QFile::copy(one.filePath(), left->filePath(one.fileName())));
@@ -130,6 +132,42 @@ private slots:
         QCOMPARE(poll().allVotes(), StopVotes({{0, 1, 0}, false}));
         press(Qt::Key_PageUp);
         QCOMPARE(poll().allVotes(), StopVotes({{2, 0, 1}, true}));
+    }
+
+    void votesOnAClaimAreWorkThatTheDocumentSaves() {
+        Documents& documents = shell().documents;
+        begin("note");
+        passStop();
+        QVERIFY(!documents.isModified());
+        for (const std::size_t option : {0, 0, 2}) choose(option);
+        QVERIFY(documents.isModified());
+        const QTemporaryDir folder;
+        const QString file = folder.filePath("class.lab");
+        documents.save(file);
+        QVERIFY(QTest::qWaitFor([&] { return documents.path() == file; }, tests::kHangMs));
+        passStop();
+        QVERIFY(!documents.isModified());
+
+        const auto votesOnSecondClaim = [this] {
+            rest();
+            begin("note");
+            passStop();
+            return poll().allVotes();
+        };
+        trigger("file.new");
+        QCOMPARE(votesOnSecondClaim(), StopVotes({{0, 0, 0}, false}));
+        QVERIFY(documents.open(file));
+        QCOMPARE(votesOnSecondClaim(), StopVotes({{2, 0, 1}, false}));
+        QVERIFY(!documents.isModified());
+    }
+
+    void stepsByVoteLeadThroughAQuestionAboutRounds() {
+        trigger("lesson.3");
+        for (int presses = 0; presses < 20 && !poll().takesVotes(); ++presses) press(Qt::Key_PageDown);
+        press(Qt::Key_8, Qt::AltModifier);
+        for (int presses = 0; presses < 10 && !caption().contains("ignored") && !poll().isRevealed(); ++presses)
+            press(Qt::Key_PageDown);
+        QVERIFY2(caption().contains("S2 ignored a vote from round 1"), qPrintable(caption()));
     }
 
     void aKeyThatComesEarlyWaitsForTheEngine() {
