@@ -20319,6 +20319,18 @@ Screenshots: %1, saved in %2</source>
         <source>Three writes got the zxids 1.2, 1.3, and 1.4. S1 is far away, and has none of them yet.</source>
         <translation>三次写入的 zxid 是 1.2、1.3 和 1.4。S1 离得远，还一个都没收到。</translation>
     </message>
+    <message>
+        <source>S5 starts, and votes for itself in round 1.</source>
+        <translation>S5 启动，在第 1 轮投票给自己。</translation>
+    </message>
+    <message>
+        <source>S1 is in round 2, so it ignores the vote of S5, and replies with its own.</source>
+        <translation>S1 已在第 2 轮，所以忽略 S5 的选票，并把自己的选票发给它。</translation>
+    </message>
+    <message>
+        <source>S5 hears of round 2. It joins that round, and discards the votes that it has collected.</source>
+        <translation>S5 得知已是第 2 轮。它加入这一轮，并清空已收集的选票。</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>
@@ -35063,10 +35075,6 @@ Screenshots: %1, saved in %2</source>
         <translation>已省略常规消息。</translation>
     </message>
     <message>
-        <source>no winner</source>
-        <translation>无人胜出</translation>
-    </message>
-    <message>
         <source>now</source>
         <translation>现在</translation>
     </message>
@@ -35805,10 +35813,6 @@ Screenshots: %1, saved in %2</source>
         <translation>启动流量</translation>
     </message>
     <message>
-        <source>on every server</source>
-        <translation>每台服务器都有</translation>
-    </message>
-    <message>
         <source>Only one of the traffic&apos;s writes is shown.</source>
         <translation>流量的写入只显示其中一次。</translation>
     </message>
@@ -36155,6 +36159,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Join these two sides</source>
         <translation>连通这两侧</translation>
+    </message>
+    <message>
+        <source>differs</source>
+        <translation>不同</translation>
+    </message>
+    <message>
+        <source>older, on every server</source>
+        <translation>较早，各服务器都有</translation>
     </message>
 </context>
 <context>
@@ -43391,6 +43403,10 @@ SUBJECT 为 history 时，列出客户端看到了什么，并判定是否线性
     <message>
         <source>Nothing else will change on its own.</source>
         <translation>不会再有变化了。</translation>
+    </message>
+    <message>
+        <source>No step remains. Click Play to deliver the messages that are still in flight.</source>
+        <translation>没有更多步骤了。单击“播放”，可以送达仍在传输中的消息。</translation>
     </message>
 </context>
 <context>

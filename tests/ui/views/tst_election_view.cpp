@@ -200,7 +200,7 @@ private slots:
     void aSideComparesOnlyItsOwnServers() {
         const tests::Moment moment =
             tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart S1 S2\nrun 100ms\n");
-        QCOMPARE(partOf(moment, "field 2"), "3. myid no winner 1 2");
+        QCOMPARE(partOf(moment, "field 2"), "3. myid differs 1 2");
         QVERIFY(partOf(moment, "election remark").endsWith("reaches only 2 of 5 voters, which is no quorum."));
     }
 
@@ -229,7 +229,7 @@ private slots:
 
     void aCrashedCandidateKeepsItsVotesUntilTheNextRound() {
         const std::string script = m_failover + "run 100ms\ncrash S4\n";
-        QCOMPARE(partOf(tests::momentAfter(script), "field 2"), "3. myid no winner 1 2 3 4");
+        QCOMPARE(partOf(tests::momentAfter(script), "field 2"), "3. myid differs 1 2 3 4");
         QCOMPARE(partOf(tests::momentAfter(script), "election remark"), "The candidate, S4, is unreachable.");
         const StageScene again = sceneAt(stepsAfter(script), ElectionStage::Compare);
         QCOMPARE(partOf(again, "field 2"), "3. myid decides 1 2 3");

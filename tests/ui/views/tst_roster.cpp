@@ -189,6 +189,12 @@ private slots:
         }
     }
 
+    void noCardMissesAZnodeBeforeThereIsAClient() {
+        const std::string started = "servers 3\nshow /app\nstart all\nrun 1s\n";
+        QVERIFY(!textOf(sceneOf(ViewKind::Election, tests::momentAfter(started))).contains("/app"));
+        QVERIFY(textOf(sceneOf(ViewKind::Election, tests::momentAfter(started + "C1 connect\n"))).contains("no /app"));
+    }
+
     void goingBackNamesNoZnodeOfALaterRequest() {
         BranchInfo branch;
         branch.path = "/c";

@@ -251,7 +251,7 @@ void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featu
         if (ranking.decides && ++decided == 1) markDecidingField(race, ranking.votes, *ranking.decides);
     }
     if (race.isHopeless && race.decides)
-        race.verdicts.at(static_cast<std::size_t>(*race.decides)) = ViewText::tr("no winner");
+        race.verdicts.at(static_cast<std::size_t>(*race.decides)) = ViewText::tr("differs");
     if (decided < 2) return;
     race.decides.reset();
     race.verdicts = {};

@@ -314,7 +314,7 @@ QString entryStateWord(EntryState state) {
         case EntryState::Unsure: return ViewText::tr("may be committed");
         case EntryState::NotOnDisk: return ViewText::tr("not on disk yet");
         case EntryState::Doomed: return ViewText::tr("will be removed");
-        case EntryState::Settled: return ViewText::tr("on every server");
+        case EntryState::Settled: return ViewText::tr("older, on every server");
         case EntryState::OnDisk: return ViewText::tr("on disk");
     }
     return {};

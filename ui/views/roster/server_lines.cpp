@@ -54,7 +54,7 @@ std::vector<std::string> followedPathsOf(const ViewInput& in) {
         };
         return std::ranges::none_of(in.cluster.servers, hasIt) && !wasRequestedBeforeRemoval(in, path);
     };
-    if (in.isPlain()) std::erase_if(paths, isUnwritten);
+    if (in.isPlain() || in.cluster.clients.empty()) std::erase_if(paths, isUnwritten);
     std::erase_if(paths,
                   [&in](const std::string& path) { return isLeftOver(in, path) && path != in.options.selected.path; });
     return paths;

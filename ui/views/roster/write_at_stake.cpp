@@ -23,7 +23,12 @@ Zxid newestWriteOfExperiment(const ViewInput& in) {
     for (const ServerView& server : in.cluster.servers)
         for (const LogCell& entry : server.log)
             if (entry.zxid > newest && !entry.voided && isAsked(entry)) newest = entry.zxid;
-    return newest;
+    // Beside a later zxid on every card, the entry would pass for the last one that is committed.
+    const auto isPastIt = [newest](const ServerView& server) {
+        return !isRunning(server) ||
+               (server.lastProcessed > newest && std::ranges::count(server.log, newest, &LogCell::zxid) > 0);
+    };
+    return std::ranges::all_of(in.cluster.servers, isPastIt) && in.cluster.leader ? Zxid() : newest;
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ bool isListed(const GuideEntry& entry, ListedKinds kinds) {
         case ListedKinds::Claims: return entry.grade.has_value();
         case ListedKinds::Questions: return !entry.grade;
         case ListedKinds::FaultyClaims: return entry.needsCorrecting();
-        case ListedKinds::CoreQuestions: return std::ranges::contains(coreQuestions(), &entry);
+        case ListedKinds::CoreQuestions: return std::ranges::count(coreQuestions(), &entry) > 0;
         case ListedKinds::All: break;
     }
     return true;
@@ -250,7 +250,7 @@ void GuidePage::open(const GuideEntry* entry) {
     }
     if (!m_shell.mode.layout().guide) m_isFromHome = m_shell.mode.layout().home;
     if (entry) {
-        if (!std::ranges::contains(findInGuide(m_search->text()), entry)) m_search->clear();
+        if (std::ranges::count(findInGuide(m_search->text()), entry) == 0) m_search->clear();
         if (!isListed(*entry, listed())) m_kinds->setCurrentIndex(static_cast<int>(ListedKinds::All));
         m_chosen = entry;
     }
@@ -346,8 +346,11 @@ void GuidePage::showCorrections(std::optional<GuideTopic> section) {
     auto* dialog = new CorrectionsDialog(m_shell.window, m_shell.bench.appearance.theme(), section);
     if (isForClass()) dialog->enlargeFor(m_shell.mode.layout().panelTextPixels, m_shell.window.size());
     connect(&m_shell.documents, &Documents::opened, dialog, &QDialog::reject);
-    connect(dialog, &CorrectionsDialog::pagedThrough, this, [this] {
-        if (!m_shell.mode.layout().guide) open();
+    connect(dialog, &CorrectionsDialog::pagedThrough, this, [this, section] {
+        if (m_shell.mode.layout().guide) return;
+        const auto next = static_cast<GuideTopic>(std::to_underlying(section.value_or(GuideTopic::Count_)) + 1);
+        if (next < GuideTopic::Count_ && !claimsOfNote(next).empty()) m_course.begin(courseOfNote(next));
+        else open(m_run->shown());
     });
     connect(dialog, &CorrectionsDialog::runWanted, this, [this](const GuideEntry* claim) { m_run->open(*claim); });
     dialog->open();

@@ -115,6 +115,7 @@ void OptionRow::showTile(std::size_t option) {
         face.votes = m_poll.isRevealed() ? m_poll.votes(option) : m_poll.hands(option);
         face.total = m_study.isAlone() ? 0 : m_poll.total() - (m_poll.isRevealed() ? 0 : phoneVotes());
         face.chosen = m_study.choiceOf(option);
+        face.isClosed = !m_poll.takesVotes() && !m_poll.isRevealed();
         face.isDiscussed = m_actions.discussedOption() == option;
     }
     OptionTile& tile = *m_tiles[option];

@@ -106,10 +106,12 @@ void OptionTile::paintEvent(QPaintEvent*) {
         painter.fillPath(outline, bar);
         painter.setClipping(false);
     }
-    const Ink edge = isMarked || underMouse() ? Ink::Text : Ink::LineStrong;
+    const Ink atRest = m_face.isClosed ? Ink::Border : Ink::LineStrong;
+    const Ink edge = isMarked || (underMouse() && !m_face.isClosed) ? Ink::Text : atRest;
     painter.strokePath(outline, QPen(theme.color(isRight ? Ink::Leading : edge), stroke));
     paintKey(painter);
-    painter.setPen(theme.color(m_face.verdict == Face::Mark::Wrong && !isMarked ? Ink::TextSoft : Ink::Text));
+    const bool isSoft = m_face.verdict == Face::Mark::Wrong || (m_face.isClosed && !isRight);
+    painter.setPen(theme.color(isSoft && !isMarked ? Ink::TextSoft : Ink::Text));
     painter.setFont(textFont(m_pixels));
     painter.drawText(textBox(), Qt::TextWordWrap | Qt::AlignVCenter, withUnbrokenQuantities(m_face.text));
     if (m_face.total == 0 || !m_hands->isHidden()) return;

@@ -27,6 +27,7 @@ public:
         int votes = 0, total = 0;  ///< a plain number without a verdict, a bar with one; nothing if nobody has voted
         int chosen = 0;            ///< This is 1 for a student's first choice and 2 for the second.
         bool isDiscussed = false;
+        bool isClosed = false;  ///< The run is on its way to the answer, so a click does nothing.
         bool operator==(const Face&) const = default;
     };
 

@@ -57,7 +57,11 @@ QString subjectCaption(const Trace& trace, const ClusterView& view, const StepSu
     const Verdict* verdict = step.verdict == kNoEvent ? nullptr : trace.verdictAt(step.verdict);
     if (!verdict)
         return step.topic == StepTopic::Countdown ? countdownCaption(view, step) : Narrator(trace).stepSentence(step);
-    return verdictText(*verdict, trace.myIds());
+    const QString told = verdictText(*verdict, trace.myIds());
+    // An action can settle an earlier one's outcome, which must not pass for its own.
+    const bool isOfOthers = !verdict->actions.empty() && std::ranges::count(verdict->actions, step.event) == 0;
+    if (step.topic != StepTopic::Action || !isOfOthers || verdict->step != step.end) return told;
+    return paragraphText({told, Narrator(trace).stepSentence(step)});
 }
 
 /// A lesson does not stop at a healed link, so the election that follows would seem to have no cause.
@@ -163,7 +167,11 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     if (isNews || progress.comparison) return subjectCaption(trace, view, step);
     if (said && inLesson && progress.playing) return captionOfText(*said, narrator);
     if (progress.asking) return lessonText(progress.asking->question->text);
-    if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();
+    if (inLesson && n.question) return narrator.sentence(*n.question, Voice::Log);
+    // The run has stopped between two steps, where the lesson's last caption may no longer hold.
+    if (const Event* latest = inLesson ? latestEventOf(trace) : nullptr)
+        return narrator.sentence(*latest, Voice::Headline);
+    if (inLesson) return {};
     return subjectCaption(trace, view, step);  // from before the last text of the lesson that this branch has left
 }
 

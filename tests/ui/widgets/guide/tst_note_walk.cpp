@@ -114,6 +114,19 @@ private slots:
         QVERIFY(pages > 2 && pages < 100 && part<GuidePage>().isVisible());
     }
 
+    void afterItsCorrectionsASectionLeadsToTheNext() {
+        const std::size_t claims = claimsOfNote(GuideTopic::Broadcast).size();
+        openSection(4);
+        for (std::size_t presses = 1; presses < 2 * claims; ++presses) press(Qt::Key_PageDown);
+        shell().bench.client.stepForward(StepSize::Normal);
+        rest();
+        QVERIFY2(message("run").contains("still in flight"), qPrintable(message("run")));
+        press(Qt::Key_PageDown);
+        QTest::keyClick(corrections()->focusWidget(), Qt::Key_PageDown);
+        focusWindow();
+        QVERIFY(isAtClaim(*claimsOfNote(GuideTopic::Recovery).front()));
+    }
+
     void anotherRunClosesTheCorrections() {
         part<GuidePage>().showCorrections();
         openSection(2);

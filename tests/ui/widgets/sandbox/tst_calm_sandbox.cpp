@@ -47,6 +47,26 @@ private slots:
         QCOMPARE(progress().branch.parent, sandbox);
     }
 
+    void aWriteThatEveryServerIsPastLeavesTheCards() {
+        clickPower(5);
+        trigger("run.play");
+        for (const char* name : {"write", "watch", "write", "lock"}) click(name);
+        QCOMPARE(shell().mode.layout().view, "locks");
+        const auto isEntry = [](const ShapeGroup& thing) { return thing.target.kind == HitKind::LogCell; };
+        QVERIFY(std::ranges::none_of(stage().scene().things, isEntry));
+    }
+
+    void aFaultThatSettlesAnEarlierOneIsToldToo() {
+        click("lock");
+        shell().bench.client.execute(CrashClient{ClientId{1}});
+        rest();
+        QVERIFY(clickUntil("run.next", [this] { return caption().contains("C1's session ended"); }));
+        shell().bench.client.execute(Partition{{{ServerId{4}, ServerId{5}}, {ServerId{1}, ServerId{2}, ServerId{3}}}});
+        rest();
+        expectCaption("C1's session expired");
+        expectCaption("A partition cut S4 and S5 off");
+    }
+
     void theSliderIsLabeledWithWholeWords() {
         for (const char* name : {"write", "watch", "lock"}) click(name);
         const Stretches& stretches = part<Scrubber>().stretches();
