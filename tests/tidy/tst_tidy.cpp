@@ -162,6 +162,13 @@ Problems trivialThreadLocals(const SourceFile& file) {
                          "MinGW frees a thread's variables before it destroys them, so use a pointer or assert that there is no destructor: %1");
 }
 
+Problems oldestLibrary(const SourceFile& file) {
+    if (!file.isCpp()) return {};
+    return linesMatching(file, codeLines(file),
+                         R"(\branges::(contains|fold_|find_last|iota|to\b)|\bviews::(zip|enumerate|chunk|adjacent|pairwise)|\bstd::(format|print|flat_|generator))",
+                         "the build for Windows has GCC 12, whose library lacks this: %1");
+}
+
 Problems oneConsole(const SourceFile& file) {
     if (!file.isCpp() || file.isPlatform() || file.path.startsWith("tests/") || file.path.startsWith("docs/")) return {};
     return linesMatching(file, codeLines(file), R"(\b(f?printf|f?puts|fwrite)\(|QTextStream ?\w*\(std(out|err))",
@@ -368,6 +375,7 @@ QList<NamedRule> rules() {
         {"no nested event loops", noNestedEventLoops, {"ui/widgets/x.cpp", "QInputDialog::getDouble(q);\n"}},
         {"one platform folder", onePlatformFolder, {"ui/features/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
         {"trivial thread-locals", trivialThreadLocals, {"ui/words/text/x.cpp", "thread_local std::string name;\n"}},
+        {"oldest library", oldestLibrary, {"ui/words/text/x.cpp", "return std::ranges::contains(all, one);\n"}},
         {"named operands", namedOperands, {"ui/words/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
         {"no alias of operands", namedOperands, {"tests/x.h", "const auto& operands = e->args;\n"}},
         {"no numbered operand", namedOperands, {"ui/words/text/x.cpp", "fields::all(e)[i];\nfields::all(e).at(2);\n"}},

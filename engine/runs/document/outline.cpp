@@ -63,7 +63,7 @@ private:
         const auto question = std::ranges::find_if(questions, isIt);
         if (question == questions.end() || isRepeatedBy(run, *prepared->second)) return false;
         const bool isAnswered = question->isTitle || (!run.deeds.empty() && run.deeds.back().step >= question->at.step);
-        const bool isOnlyHere = !std::ranges::contains(storedQuestionsOf(*prepared->second), *question);
+        const bool isOnlyHere = std::ranges::count(storedQuestionsOf(*prepared->second), *question) == 0;
         if (!isAnswered && (!isOnlyHere || stop.details == StopDetails())) return false;
         stop.ensemble = prepared->first;
         stop.question = *question;

@@ -249,7 +249,7 @@ void StudyRecord::noteProblem(const Problem& problem, int question, bool right) 
 }
 
 bool StudyRecord::isAnswered(const ProblemName& name) {
-    return std::ranges::contains(historyOf(name.skill).all(), name.seed, &GivenAnswer::seed);
+    return std::ranges::count(historyOf(name.skill).all(), name.seed, &GivenAnswer::seed) > 0;
 }
 
 bool StudyRecord::isSolved(const ProblemName& name) {

@@ -60,7 +60,7 @@ void StopPicker::addSection(const QString& heading, const QStringList& ids, cons
     (new QListWidgetItem(heading, m_list))->setFlags(Qt::NoItemFlags);
     for (const QString& id : ids) {
         const LectureStop stop{id.toStdString()};
-        if (std::ranges::contains(outline, stop.builtIn, &LectureStop::builtIn)) continue;
+        if (std::ranges::count(outline, stop.builtIn, &LectureStop::builtIn) > 0) continue;
         auto* item = new QListWidgetItem(titleOf(stop), m_list);
         item->setData(Qt::UserRole, id);
         item->setCheckState(Qt::Unchecked);

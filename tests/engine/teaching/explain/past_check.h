@@ -24,7 +24,7 @@ public:
     static bool isOfMissedVote(ClauseId id) {
         constexpr std::array kIds{HadNewerLog,      VoteCameEarly,     VoteCameLate,
                                   CutOffInElection, StoppedInElection, BusyInElection};
-        return std::ranges::contains(kIds, id);
+        return std::ranges::count(kIds, id) > 0;
     }
 
 private:
