@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""index.py scenarios|bugs|properties [zh_CN]: prints a list for lessons.md or finding-bugs.md."""
+"""index.py scenarios|properties [zh_CN]: prints a list for lessons.md or finding-bugs.md."""
 import re
 import sys
 from collections.abc import Callable
@@ -58,11 +58,6 @@ def scenarios(language: Language) -> list[str]:
     return lines
 
 
-def bugs(language: Language) -> list[str]:
-    scripts = sorted(ROOT.glob("resources/exhibits/*-before.lab"), key=lambda script: script.stem)
-    return [link(script, language) for script in scripts]
-
-
 def properties(language: Language) -> list[str]:
     source = (ROOT / "engine/simulator/check/properties.cpp").read_text(encoding="utf-8")
     rows = re.findall(r'^ *\{"(\w+)", QT_TRANSLATE_NOOP\("Property", "(.*)"\), "(.*)"\},$', source, re.M)
@@ -72,7 +67,6 @@ def properties(language: Language) -> list[str]:
 
 LISTS: dict[str, Callable[[Language], list[str]]] = {
     "scenarios": scenarios,
-    "bugs": bugs,
     "properties": properties,
 }
 

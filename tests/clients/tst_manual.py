@@ -33,8 +33,8 @@ class Manual(Case):
 
     @unittest.skipUnless(os.path.exists("/usr/include/zookeeper/zookeeper.h"), "the package libzookeeper-mt-dev is not installed")
     def test_c(self):
-        self.example("c", "example.c")
-        self.output("cc", "-DTHREADED", "example.c", "-lzookeeper_mt", "-o", "example")
+        self.home = self.folder()
+        self.output("cc", "-DTHREADED", ROOT / "docs/examples/example.c", "-lzookeeper_mt", "-o", "example")
         self.assertEqual(self.output("./example", self.keep(Serving()).hosts), "/greeting holds hello, version 0\n")
 
     @unittest.skipUnless(ZOOKEEPER.exists(), "the package zookeeper is not installed")

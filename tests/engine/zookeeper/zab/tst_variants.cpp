@@ -67,7 +67,7 @@ private slots:
     void theManualKnowsThemAll() {
         QFile file(QStringLiteral(ZAB_SOURCE_DIR "/docs/finding-bugs.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const std::string manual = file.readAll().toStdString();
+        const std::string manual = QString::fromUtf8(file.readAll()).replace(QRegularExpression(R"(\[(`[^`]+`)\]\([^)]+\))"), "\\1").toStdString();   // without the links to demos
         for (int i = 0; i < static_cast<int>(Seal::Count_); ++i) {
             const SealInfo& s = sealInfo(static_cast<Seal>(i));
             const std::string row = "| `" + std::string(s.id) + "` | " + s.sentence + " | " + s.broken + " | " + std::string(s.guards) + " |";
