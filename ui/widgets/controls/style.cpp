@@ -89,6 +89,7 @@ QFrame#card QToolButton[plain="true"]:focus { border-color: {accent}; }
 QFrame#card QToolButton[popupMode="2"] { padding-right: 22px; }
 QFrame#card zab--FrameButton[popupMode="2"] { padding: 0; }
 QFrame#card QPushButton::menu-indicator, QFrame#card QToolButton::menu-indicator { image: {chevronDown}; width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
+QFrame#card zab--FrameButton::menu-indicator { image: none; }
 QLineEdit, QComboBox { background: {raised}; border: 1px solid {border}; border-radius: 7px; padding: 4px 8px; color: {text}; selection-background-color: {accent}; selection-color: {onAccent}; }
 QLineEdit:focus, QComboBox:focus { border-color: {accent}; }
 QComboBox::drop-down { border: 0; width: 20px; }
