@@ -46,6 +46,8 @@ public:
         connect(&shell.documents, &Documents::opened, this, &PageWidgets::uncoverRun);
         connect(&shell.mode, &WindowMode::changed, this, &PageWidgets::tellDepth);
         platform::page::offer("goBack", [this](const QJsonArray&) { return goBack(); });
+        platform::page::offer("hasMenu",
+                              [](const QJsonArray&) { return QApplication::activePopupWidget() != nullptr; });
         // Qt has polished the window's panels already, and does not do that twice.
         for (QWidget* widget : m_main.findChildren<QWidget*>())
             if (widget->testAttribute(Qt::WA_WState_Polished)) prepare(*widget);

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { inBrowsers, until } from "./site.js";
 
-async function swipeUp(tab, x, y) {
+async function swipeUp(tab, x, y, rest = () => {}) {
     await tab.page.touchscreen.touchStart(x, y);
+    await rest();
     for (let moved = 10; moved <= 80; moved += 10) await tab.page.touchscreen.touchMove(x, y - moved);
     await tab.page.touchscreen.touchEnd();
 }
@@ -152,6 +153,18 @@ inBrowsers((test) => {
         const [, top] = await phone.place("QCustomPlot");
         await swipeUp(phone, ...await phone.place("zab::PlotPanel"));
         await until(async () => (await phone.place("QCustomPlot"))[1] < top, "the plots to scroll");
+    });
+
+    test("Home scrolls even if the finger has rested first", async (visit) => {
+        const phone = await visit.open("", { viewport: { width: 360, height: 640, hasTouch: true, isMobile: true } });
+        // The right click that a long press becomes does not leave Qt's shadow tree.
+        await phone.page.evaluate(() => addEventListener("pointerdown", (down) => {
+            down.composedPath()[0].addEventListener("pointerup", (up) => window.isLongPress = up.button === 2, true);
+        }, true));
+        const [x, top] = await phone.place("path");
+        await swipeUp(phone, x, top, () => until(() => phone.page.evaluate(() => window.isLongPress), "a long press"));
+        await until(async () => (await phone.place("path"))[1] < top, "Home to scroll");
+        assert.ok((await phone.rest()).isHome);
     });
 
     for (const [hour, stops] of [["first", 10], ["second", 11]]) {

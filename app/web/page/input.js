@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keys, focus, and touch, where Qt's own handling does not suit a page. These listeners run before Qt's.
+import { app } from "./app.js";
 import { loadFontIfNeeded } from "./downloads.js";
 
 /** Qt types into this hidden field, and keeps it focused. */
@@ -58,19 +59,21 @@ function recognizeLongPress(screen) {
         return touch;
     };
     const rightClick = () => {
-        const touch = release();
-        swallowed = touch.down.pointerId;
+        const touch = swallowed = release();
         send(touch, "pointerdown", { pointerType: "mouse", button: 2, buttons: 2 });
         send(touch, "pointerup", { pointerType: "mouse", button: 2, buttons: 0 });
     };
     const handle = (event) => {
         if (!event.isTrusted || event.pointerType !== "touch") return;
-        const isSlip = event.type === "pointermove" && held?.down.pointerId === event.pointerId &&
-            Math.hypot(event.clientX - held.down.clientX, event.clientY - held.down.clientY) < slip;
+        const hasMoved = ({ down }) => Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) >= slip;
+        const movesFrom = (touch) => event.type === "pointermove" && touch?.down.pointerId === event.pointerId;
+        const isSlip = movesFrom(held) && !hasMoved(held);
+        // Where a long press has opened no menu, the finger has only rested before a swipe.
+        if (movesFrom(swallowed) && hasMoved(swallowed) && !app("hasMenu")) [held, swallowed] = [swallowed, null];
         if (event.type === "pointerdown") swallowed = null;
         if (event.type === "pointerdown" && event.isPrimary) {
             held = { down: event, target: event.composedPath()[0], timer: setTimeout(rightClick, longPressMs) };
-        } else if (!isSlip && event.pointerId !== swallowed) {
+        } else if (!isSlip && event.pointerId !== swallowed?.down.pointerId) {
             const touch = held && release();
             if (touch && event.type !== "pointercancel") send(touch, "pointerdown");
             return;
