@@ -57,7 +57,7 @@ QString subjectCaption(const Trace& trace, const ClusterView& view, const StepSu
     const Verdict* verdict = step.verdict == kNoEvent ? nullptr : trace.verdictAt(step.verdict);
     if (!verdict)
         return step.topic == StepTopic::Countdown ? countdownCaption(view, step) : Narrator(trace).stepSentence(step);
-    const QString told = verdictText(*verdict, trace.myIds());
+    QString told = verdictText(*verdict, trace.myIds());
     // An action can settle an earlier one's outcome, which must not pass for its own.
     const bool isOfOthers = !verdict->actions.empty() && std::ranges::count(verdict->actions, step.event) == 0;
     if (step.topic != StepTopic::Action || !isOfOthers || verdict->step != step.end) return told;
