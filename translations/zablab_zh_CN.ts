@@ -20320,12 +20320,8 @@ Screenshots: %1, saved in %2</source>
         <translation>三次写入的 zxid 是 1.2、1.3 和 1.4。S1 离得远，还一个都没收到。</translation>
     </message>
     <message>
-        <source>S5 starts, and votes for itself in round 1.</source>
-        <translation>S5 启动，在第 1 轮投票给自己。</translation>
-    </message>
-    <message>
-        <source>S1 is in round 2, so it ignores the vote of S5, and replies with its own.</source>
-        <translation>S1 已在第 2 轮，所以忽略 S5 的选票，并把自己的选票发给它。</translation>
+        <source>S5 starts, and votes for itself in round 1. The others are in round 2, so they will ignore that vote.</source>
+        <translation>S5 启动，在第 1 轮投票给自己。其他服务器已在第 2 轮，会忽略这张选票。</translation>
     </message>
     <message>
         <source>S5 hears of round 2. It joins that round, and discards the votes that it has collected.</source>
