@@ -165,7 +165,7 @@ Problems trivialThreadLocals(const SourceFile& file) {
 Problems oldestLibrary(const SourceFile& file) {
     if (!file.isCpp()) return {};
     return linesMatching(file, codeLines(file),
-                         R"(\branges::(contains|fold_|find_last|iota|to\b)|\bviews::(zip|enumerate|chunk|adjacent|pairwise)|\bstd::(format|print|flat_|generator))",
+                         R"(\branges::(contains|fold_|find_last|iota|to\b)|\bviews::(zip|enumerate|chunk|adjacent|pairwise)|\bstd::(format|print(?!f)|flat_|generator))",
                          "the build for Windows has GCC 12, whose library lacks this: %1");
 }
 
